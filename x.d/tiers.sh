@@ -75,7 +75,7 @@ run_ci_tier() {
 }
 
 run_long_tests() {
-  run_rust_group long "Long: crawls, crowds, further demos and the simulator"
+  run_rust_group long "Long: crawls, further demos and the simulator"
   [ "${#words[@]}" != 0 ] || WUGONG_MODE=first WUGONG_LENGTH=long run_tests "Long: the crawls in a browser" browser run.mjs
 }
 

@@ -156,7 +156,7 @@ fn whoever_entered_or_mended_does_not_confirm_and_every_gap_of_the_form_is_named
         said(new()).set("verdict", "pass").set("content", "9").set("asked", "9").send().is(303);
         let confirm = supervision.get(&page).ok().form_ending("/confirm").action;
         township.get(&page).ok().shows("refusal-acceptance-entered-by-you").hides(&confirm);
-        crate::stage::by_hand(town, &township, &confirm, &[]).is(422).shows("refusal-acceptance-entered-by-you");
+        township.force(&confirm, &[]).is(422).shows("refusal-acceptance-entered-by-you");
         let refuse = supervision.get(&page).ok().form_ending("/refuse").set("reason", "第一项少算了两车料");
         refuse.send().is(303);
         let anybody = town.visitor();

@@ -145,7 +145,7 @@ fn no_random_route_of_spending_passes_its_resolution_threshold_or_signers() {
                 });
             }
             let sign = |by: &Visitor, step| {
-                by.insist(town, &path, &format!("{path}/{step}"), &[("edition", "0")]).status.is_redirection()
+                by.insist(&path, &format!("{path}/{step}"), &[("edition", "0")]).status.is_redirection()
             };
             let is_checked = (n < 5 || draw(6) > 0) && sign(&supervisor, "check");
             let is_approved = sign(approver, "approve");

@@ -149,9 +149,7 @@ fn whoever_gave_and_whoever_lives_in_the_house_that_gave_confirms_nothing() {
             let form = receipted(paper(&who, &project, "cash")).set("amount", "500");
             let contribution = form.set("giver_kind", kind).set("giver", name).send().is(303).location().to_owned();
             giver.get(&contribution).ok().says("等另一个人核对").hides(&format!("{contribution}/confirm"));
-            crate::stage::by_hand(town, &giver, &format!("{contribution}/confirm"), &[])
-                .is(422)
-                .shows("refusal-contribution-own");
+            giver.force(&format!("{contribution}/confirm"), &[]).is(422).shows("refusal-contribution-own");
             // Two other people press at the same moment: one confirmation, and a sentence for the second.
             let (first, late) = (supervision(town), supervision(town));
             let (one, two) = (
@@ -184,14 +182,10 @@ fn whoever_is_called_as_the_giver_lets_somebody_else_confirm() {
         town.villager(town.hamlet, household, name);
         let form = receipted(paper(&who, &project, "cash")).set("amount", "500").set("giver_kind", "resident");
         let contribution = form.set("giver", name).send().is(303).location().to_owned();
-        crate::stage::by_hand(town, &second, &format!("{contribution}/confirm"), &[])
-            .is(422)
-            .shows("refusal-contribution-own");
+        second.force(&format!("{contribution}/confirm"), &[]).is(422).shows("refusal-contribution-own");
         let form = receipted(paper(&who, &project, "cash")).set("amount", "300").set("giver_kind", "household");
         let contribution = form.set("giver", "柳家").send().is(303).location().to_owned();
-        crate::stage::by_hand(town, &second, &format!("{contribution}/confirm"), &[])
-            .is(422)
-            .shows("refusal-contribution-own");
+        second.force(&format!("{contribution}/confirm"), &[]).is(422).shows("refusal-contribution-own");
     });
 }
 

@@ -120,13 +120,7 @@ fn a_request_changes_nothing_without_a_second_person_or_once_something_rests_on_
         slip(&both, &works.path, "停建").send().is(303);
         let asked = request(town, Supervision);
         for who in [&both, &works.clerk, &works.township] {
-            crate::stage::by_hand(
-                town,
-                who,
-                &asked.action,
-                &[("request", asked.value("request").unwrap()), ("verdict", "agree")],
-            )
-            .is(403);
+            who.force(&asked.action, &[("request", asked.value("request").unwrap()), ("verdict", "agree")]).is(403);
         }
 
         take_task(&works.clerk, "account_write").form_ending("/account/new").set("amount-3", "0").send().is(303);

@@ -129,7 +129,8 @@ fn a_book_that_came_later_holds_the_sheet_back_once_it_has_a_checked_month() {
 
         let successor = town.staff(StaffRole::Committee, town.village_2);
         successor.get(&early.action).ok().shows("refusal-month-unchecked");
-        crate::stage::by_hand(town, &successor, &early.action, &[("plain", "没有收支。"), ("until", "2026-06-30")])
+        successor
+            .force(&early.action, &[("plain", "没有收支。"), ("until", "2026-06-30")])
             .is(422)
             .shows("refusal-month-unchecked");
         assert_eq!(town.verify().problems, []);

@@ -36,7 +36,8 @@ fn each_open_difference_gets_an_owner_or_a_reason() {
         let page = people[0].get(&format!("{one}/answer"));
         assert!(page.text().find("晚上施工不好") < page.text().find("水沟要先修"));
         page.shows("refusal-conversation-too-late").offers_no("/statement");
-        crate::stage::by_hand(town, &people[0], &format!("{one}/statement"), &[("text", "再想想")])
+        people[0]
+            .force(&format!("{one}/statement"), &[("text", "再想想")])
             .is(422)
             .shows("refusal-conversation-too-late");
         town.at("2026-04-22 9:00");

@@ -244,9 +244,7 @@ fn the_typists_cannot_subtract_the_paper_and_read_my_ballot() {
                 town.visitor().get(&format!("{poll}/{file}")).is(404);
             }
             if west == 5 {
-                committee(town)
-                    .insist(town, &format!("{poll}/keep"), &format!("{poll}/lot"), &[("lot", "417")])
-                    .is(303);
+                committee(town).insist(&format!("{poll}/keep"), &format!("{poll}/lot"), &[("lot", "417")]).is(303);
             }
             let facts: Vec<(String,)> =
                 town.read(|tx| tx.fetch_all("SELECT facts FROM entry WHERE county_id = $1 AND noun = 'poll'", &[]));

@@ -49,7 +49,7 @@ impl Target {
 
     fn type_opinion(&self, town: &Town, opinion: &str) -> Page {
         let (who, path) = (committee(town), format!("{}/households", self.levy));
-        who.insist(town, &path, &path, &[("day", "2026-04-13"), (&format!("opinion-{}", self.home), opinion)])
+        who.insist(&path, &path, &[("day", "2026-04-13"), (&format!("opinion-{}", self.home), opinion)])
     }
 
     fn roll_page(&self, town: &Town) -> Page {

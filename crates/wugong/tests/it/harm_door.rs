@@ -123,8 +123,7 @@ fn only_the_raiser_allows_a_photo_to_be_published_and_takes_it_down_by_the_slip(
             let one = town.deed(move |deed| deed.update(&one, AuditVerb::Change));
             crate::need_work::take_up(&who, &one, what, "有味道。").is(303);
             let publish = format!("/needs/{}/publish", one.id);
-            let status =
-                who.insist(town, &publish, &publish, &[("show_photo", "1"), ("show_point", "1")]).status.as_u16();
+            let status = who.insist(&publish, &publish, &[("show_photo", "1"), ("show_point", "1")]).status.as_u16();
             (status, one.matter, town.visitor().get(&format!("/s/{}", one.code.to_digit_string())).ok())
         };
         let shown =

@@ -258,7 +258,7 @@ fn i_am_told_when_the_committee_notes_my_word() {
         search.form_ending("/volunteer").send().is(303);
         crate::harm_do::approve(
             town,
-            keeper.insist(town, &format!("/roll/person/{me}"), &format!("/roll/person/{me}/erase"), &[("wished", "1")]),
+            keeper.insist(&format!("/roll/person/{me}"), &format!("/roll/person/{me}/erase"), &[("wished", "1")]),
             "/erase",
         )
         .is(303);

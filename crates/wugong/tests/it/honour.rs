@@ -35,7 +35,7 @@ fn thanks_are_shown_after_a_yes_and_gone_with_one_press() {
             shut.open("/m/{number}/stages/{stage}").ok().shows("condition-missing");
         }
         let early = [("whom", "resident"), ("name", "柳春生"), ("words", "抬石头")];
-        crate::stage::by_hand(town, &who, &form_at, &early).is(422).says("还缺2个条件");
+        who.force(&form_at, &early).is(422).says("还缺2个条件");
         crate::survey::waive(town, number, "share", &["acceptance", "account"]);
         let kept = form().set("words", "出工排名第一").send().is(422).shows("refusal-honour-ranks");
         assert_eq!(kept.form(&form_at).value("name"), Some("柳春生"), "nothing typed is lost");

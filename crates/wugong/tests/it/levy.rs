@@ -281,7 +281,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         form_of(who.get(&home(1)), "labour").set("amount", "2").set("task", "抬石头").send().is(303);
         assert_eq!(book.free(town, earmark), yuan("0"));
         who.get(&format!("{levy}/keep")).says("还有4条").hides("结束筹集");
-        crate::stage::by_hand(town, &who, &format!("{levy}/keep"), &[("step", "close")]).is(422).says("还有4条");
+        who.force(&format!("{levy}/keep"), &[("step", "close")]).is(422).says("还有4条");
         let checks = format!("{levy}/checks");
         for _ in 0..4 {
             let form = supervision
@@ -361,7 +361,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         let later = town.passed_again(&first_vote, town.today(), "筹资剩下的退给各户");
         let later = crate::resolution::resolve_without_sum(&who, &later);
         let fields = [("step", "rest"), ("use", "back"), ("resolution", later.trim_start_matches("/r/"))];
-        let rest_by_hand = || crate::stage::by_hand(town, &who, &format!("{levy}/keep"), &fields);
+        let rest_by_hand = || who.force(&format!("{levy}/keep"), &fields);
         who.get(&format!("{levy}/keep")).ok().offers_no("/keep");
         rest_by_hand().is(422).says("工程还没完");
         town.deed(move |deed| {

@@ -316,7 +316,7 @@ fn whoever_sorts_and_answers_is_told_everything_that_is_missing() {
         // A refused form takes no number.
         assert!(number_of(town, &need).ends_with("-001"));
 
-        // Whoever has the page still open is told that it was done.
+        // A stale tab gets a conflict.
         let late = page.form_ending("/sort").set("outcome", "do").set("title", "再来");
         late.in_second_tab(town).send().is(409).says("当前状态为“已答复”");
         visitor.get(&format!("/s/{}", code.to_digit_string())).ok().says("不是村里的沟");

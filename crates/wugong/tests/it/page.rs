@@ -93,9 +93,9 @@ impl Visitor {
 
     /// For a builder that serves both cases: sends the form if `page` offers it, and otherwise forces it.
     #[track_caller]
-    pub fn insist(&self, town: &Town, page: &str, action: &str, fields: &[(&str, &str)]) -> Page {
+    pub fn insist(&self, page: &str, action: &str, fields: &[(&str, &str)]) -> Page {
         let offered = self.get(page).forms().into_iter().find(|form| form.writes() && form.action == action);
-        let Some(mut form) = offered else { return crate::stage::by_hand(town, self, action, fields) };
+        let Some(mut form) = offered else { return self.force(action, fields) };
 
         for (name, value) in fields {
             form = form.insist(name, value);

@@ -126,8 +126,7 @@ fn who_said_yes_is_drawn_by_a_number_that_everybody_saw() {
         );
 
         // The number is drawn on its day.
-        let draw =
-            |typed: &str| who.insist(town, &format!("{panel}/keep"), &format!("{panel}/draw"), &[("number", typed)]);
+        let draw = |typed: &str| who.insist(&format!("{panel}/keep"), &format!("{panel}/draw"), &[("number", typed)]);
         draw("417").is(422).shows("refusal-panel-not-today");
         town.at(&format!("{} 20:00", last.plus_days(5)));
         draw("41").is(422).shows("refusal-panel-number");

@@ -157,7 +157,9 @@ fn a_surname_and_a_number_are_taken_back_at_any_time_and_the_answer_is_still_bro
         assert_eq!(town.tables_with(number), Vec::<String>::new());
         assert!(town.messages().is_empty(), "nobody has the number");
         committee.get("/needs/answers").ok().says("葛长山").hides(number);
-        visitor.get(&format!("/s/{}", code.to_digit_string())).ok().says("这件事请大家一起商量"); // What is gone cannot be read back from the record.
+        visitor.get(&format!("/s/{}", code.to_digit_string())).ok().says("这件事请大家一起商量");
+
+        // What is gone cannot be read back from the record.
         let digests = town.read(move |tx| {
             tx.fetch_number(
                 "SELECT COUNT(*) FROM entry_salt s JOIN entry e ON e.county_id = s.county_id AND e.id = s.entry_id

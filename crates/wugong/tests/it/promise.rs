@@ -240,7 +240,7 @@ fn a_reminder_counts_once_a_day_and_leaves_only_a_number() {
     on_both(|town| {
         let (_, promise) = gravel(town, &town.visitor());
         let people = ["甲一", "乙二", "丙三", "丁四", "戊五"].map(|name| neighbour(town, name));
-        let press = |who: &Visitor| who.insist(town, LIST, &format!("{promise}/remind"), &[]);
+        let press = |who: &Visitor| who.insist(LIST, &format!("{promise}/remind"), &[]);
         let counted = || count(town, "SELECT reminders FROM promise_reminder WHERE county_id = $1");
         press(&town.resident(people[0])).is(409);
         town.at("2026-04-14 9:00");

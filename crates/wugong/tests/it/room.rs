@@ -176,9 +176,7 @@ fn nonsense_in_the_room_is_said_beside_its_field_and_nothing_typed_is_lost() {
         // Before its day it does not begin.
         keeper.get(&room).ok().says("4月16日才开，还不能开始").offers_no("/open");
         let names = [("chair", "葛家老大"), ("recorder", "柳会计")];
-        crate::stage::by_hand(town, &keeper, &format!("{meeting}/open"), &names)
-            .is(422)
-            .says("4月16日才开，还不能开始");
+        keeper.force(&format!("{meeting}/open"), &names).is(422).says("4月16日才开，还不能开始");
         town.at("2026-04-16 19:30");
         let open = keeper.get(&room).ok().form_ending("/open");
         let wrong = open.clone().set("chair", &"长".repeat(81)).set("recorder", "柳\u{202e}会计").send().is(422);

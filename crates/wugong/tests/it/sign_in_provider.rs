@@ -258,8 +258,7 @@ fn a_one_time_link_links_an_account_that_needs_no_password() {
                 .is_empty()
         );
 
-        let set_password =
-            || browser.insist(town, "/password", "/password", &[("password", PASSWORD), ("again", PASSWORD)]);
+        let set_password = || browser.insist("/password", "/password", &[("password", PASSWORD), ("again", PASSWORD)]);
         set_password().is(422).shows("provider-no-password");
         let confirm = |change: Change| site.by_link(&browser, "/factors", "用政务账号确认", change);
         confirm(|_, claims| claims["auth_time"] = json!(1)).is(422);

@@ -5,15 +5,6 @@ use crate::town::{Town, on_both};
 use civic::people::standing::StaffRole;
 use civic::rules::DecisionBody;
 
-/// A form that no page shows to that reader.
-#[track_caller]
-pub fn by_hand(town: &Town, who: &Visitor, path: &str, fields: &[(&str, &str)]) -> Page {
-    let (csrf, form) = (who.csrf(), town.id::<()>().to_string());
-    let mut all = vec![("csrf", csrf.as_str()), ("form", form.as_str())];
-    all.extend_from_slice(fields);
-    who.post(path, &all)
-}
-
 #[test]
 fn building_waits_for_what_must_be_there_and_a_township_lets_pass_with_name_and_reason() {
     on_both(|town| {
@@ -36,7 +27,7 @@ fn building_waits_for_what_must_be_there_and_a_township_lets_pass_with_name_and_
         committee.get(&gate).ok().shows("gate-missing-note").shows("condition-notice");
 
         // The committee is held by the gate; the township lets pass, each condition by itself and with its reason.
-        by_hand(town, &committee, &format!("{gate}/waive"), &[("condition", "notice")]).is(403);
+        committee.force(&format!("{gate}/waive"), &[("condition", "notice")]).is(403);
         let waive = || township.get(&gate).ok().form(&format!("{gate}/waive"));
         let empty = waive().set("condition", "notice").set("name", " ").send().is(422);
         empty.shows("condition-missing");
@@ -45,9 +36,9 @@ fn building_waits_for_what_must_be_there_and_a_township_lets_pass_with_name_and_
         notice.send().is(303);
         waive().set("condition", "funding").set("name", "李国平 副镇长").set("reason", "镇里先垫").send().is(303);
         let late = [("condition", "notice"), ("name", "李国平"), ("reason", "再来一次")];
-        by_hand(town, &township, &format!("{gate}/waive"), &late).is(422).shows("refusal-stage-waived");
+        township.force(&format!("{gate}/waive"), &late).is(422).shows("refusal-stage-waived");
         let needless = [("condition", "resolution"), ("name", "李国平"), ("reason", "不用等")];
-        by_hand(town, &township, &format!("{gate}/waive"), &needless).is(422).shows("refusal-stage-holds");
+        township.force(&format!("{gate}/waive"), &needless).is(422).shows("refusal-stage-holds");
 
         let register = town.visitor().get("/waivers").ok().says("李国平 副镇长").says("镇里先垫");
         assert_eq!(register.text().matches("汛期到了").count(), 1, "one form, one waiver");

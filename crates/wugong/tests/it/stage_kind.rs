@@ -16,7 +16,7 @@ use store::lifecycle::matter::{self, PlaceListScope, ProgressFilter};
 
 fn change_kind(town: &Town, who: &Visitor, number: &str, kind: &str) -> Page {
     let gate = format!("/m/{number}/stages/build");
-    who.insist(town, &gate, &format!("{gate}/kind"), &[("kind", kind)])
+    who.insist(&gate, &format!("{gate}/kind"), &[("kind", kind)])
 }
 
 /// Opens a stage as its first fact does, without such a fact.

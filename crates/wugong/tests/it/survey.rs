@@ -147,7 +147,7 @@ fn a_survey_is_answered_without_names_and_shown_from_ten_answers_on() {
             ("from", "2026-05-01"),
             ("until", "2026-05-10"),
         ];
-        crate::stage::by_hand(town, &who, &path, &early).is(422).says("还缺1个条件");
+        who.force(&path, &early).is(422).says("还缺1个条件");
         town.at("2026-04-20 9:00");
         let survey = made(town, &who, &passed.number);
         town.visitor().get(&format!("/m/{}", passed.number)).ok().shows("survey-say-asked");

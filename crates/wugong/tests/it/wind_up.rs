@@ -125,9 +125,7 @@ impl<'t> Works<'t> {
     fn pay_through_township(&self, path: &str) {
         bill::step(&self.town.staff(StaffRole::Supervision, self.town.village), path, "check").send().is(303);
         let chair = committee(self.town);
-        crate::stage::by_hand(self.town, &chair, &format!("{path}/approve"), &[("edition", "0")])
-            .is(422)
-            .shows("refusal-bill-late");
+        chair.force(&format!("{path}/approve"), &[("edition", "0")]).is(422).shows("refusal-bill-late");
         let row = list_tasks(&self.township, "bill_approve").remove(0);
         assert!(row.contains(">我"), "{row}");
         take_task(&self.township, "bill_approve").form_ending("/approve").send().is(303);
@@ -176,13 +174,7 @@ fn stopped_works_pay_their_debts_and_return_the_gifts_in_proportion() {
 
         let gift = format!("/gifts/{}", first("SELECT id FROM contribution WHERE county_id = $1"));
         works.clerk.get(&gift).ok().hides("/return");
-        crate::stage::by_hand(
-            town,
-            &works.clerk,
-            &format!("{gift}/return"),
-            &[("reason", "亲戚"), ("day", "2026-05-06")],
-        )
-        .says("按比例");
+        works.clerk.force(&format!("{gift}/return"), &[("reason", "亲戚"), ("day", "2026-05-06")]).says("按比例");
 
         account.send().is(303);
         works.clerk.get(&format!("{}/rest", works.path)).shows("refusal-rest-no-account");
