@@ -117,7 +117,7 @@ fn an_acceptance_is_confirmed_by_another_person_and_passes_with_its_last_defect(
         who.get(&page).ok().form_ending("/mended").send().is(303);
         anybody.get(&project).ok().shows("project-state-built");
         supervision.get(&page).ok().form_ending("/rechecked").send().is(303);
-        anybody.get(&page).ok().shows("acceptance-passed").says("复查合格").hides("过期了");
+        anybody.get(&page).ok().shows("acceptance-passed").says("复查合格").omits("defect-late");
         anybody.get(&project).ok().shows("project-state-accepted");
 
         // The stage is done, and the next ones may be opened.

@@ -76,7 +76,7 @@ fn a_final_account_comes_from_the_books_is_checked_by_supervision_and_opens_the_
         form(&who, &project).set("rest_use", "再写一份").send().is(422).says("还有一份在等核对");
         // What only one person wrote is not for everybody yet.
         anybody.get(&page).ok().says("还没有决算").hides("村集体先垫");
-        who.get(&page).ok().says("等村务监督委员会核对").hides("核对无误");
+        who.get(&page).ok().says("等村务监督委员会核对").omits("final-account-check");
         supervision.get("/work").ok().says("核对决算");
         supervision.get(&page).ok().form_ending("/refuse").send().is(422).says("请填写这一项");
         supervision.get(&page).ok().form_ending("/refuse").set("opinion", "票3少一张").send().is(303);
@@ -99,7 +99,7 @@ fn a_final_account_comes_from_the_books_is_checked_by_supervision_and_opens_the_
         let more = form(&who, &project).set("amount-1", "40000").set("rest_use", "留作清沟的钱");
         let resolution = more.asks().contains(&"resolution");
         assert!(resolution);
-        more.send().is(422).shows("refusal-final-account-no-resolution").hides("要写清楚怎么用");
+        more.send().is(422).shows("refusal-final-account-no-resolution").omits("refusal-final-account-left-over");
         let id = more.values("resolution").last().unwrap().to_string();
         more.set("resolution", &id).send().is(303);
         supervision.get(&page).ok().form_ending("/check").send().is(303);
@@ -125,10 +125,10 @@ fn whoever_finds_an_account_wrong_objects_and_nothing_goes_on_before_a_right_one
         let page = format!("{project}/account");
         accepted(&who, &supervision, &project, "148000.50");
         form(&who, &project).send().is(303);
-        anybody.get(&page).ok().hides("提异议");
+        anybody.get(&page).ok().omits("objection-make");
         supervision.get(&page).ok().form_ending("/check").send().is(303);
         let share = || who.get(&format!("/m/{number}/stages/share")).ok();
-        share().hides("缺一样都不能开始");
+        share().omits("gate-missing-note");
 
         // As to a posted resolution: without a name, answered by a day, its words for nobody but those who answer.
         let shown = anybody.get(&page).ok().says("7月7日24点前提");
@@ -156,7 +156,7 @@ fn whoever_finds_an_account_wrong_objects_and_nothing_goes_on_before_a_right_one
         form(&who, &project).set("quantity-4", "20方").send().is(303);
         who.get("/work?tab=soon").ok().omits("work-kind-account_anew");
         supervision.get(&page).ok().form_ending("/check").send().is(303);
-        anybody.get(&page).ok().says("已有新的决算").hides("要重写一份");
+        anybody.get(&page).ok().says("已有新的决算").omits("final-account-state-disputed");
         // A slip that lay in the box in time is entered when the box is emptied; what came later is refused with its day.
         town.at("2026-07-20 9:00");
         let slip = supervision.get(&page).ok().choose("objection-record").ok().form_ending("/object-for");
@@ -164,8 +164,8 @@ fn whoever_finds_an_account_wrong_objects_and_nothing_goes_on_before_a_right_one
         slip.clone().set("received_on", "2026-07-08").send().is(422).says("截止到7月7日24点");
         slip.set("received_on", "2026-07-07").send().is(303);
         it_stays(&who, &page);
-        share().hides("缺一样都不能开始");
-        anybody.get(&page).ok().hides("24点前提");
+        share().omits("gate-missing-note");
+        anybody.get(&page).ok().omits("posting-object-until");
         assert!(town.verify().problems.is_empty());
     });
 }

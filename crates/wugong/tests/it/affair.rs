@@ -193,7 +193,7 @@ fn a_kit_asks_its_motions_and_one_from_an_earlier_release_still_enters() {
         phone.counts(3, 1).ends("close").sends();
 
         let refusal = crate::kit::join(&committee, &meeting).form_ending("/join").send().says("要一人一票");
-        let form = refusal.hides("这里提到").form_ending("/join");
+        let form = refusal.omits("refusal-body-owner-unasked").form_ending("/join");
         let (name, key) = form.boxes().into_iter().find(|(_, key)| key.contains("not-by-household")).unwrap();
         form.clone().tick(name, key).set("reason", "另开会再议").send().is(303);
         town.visitor().get(&meeting).ok().says("承包给老葛").hides("门口塘");

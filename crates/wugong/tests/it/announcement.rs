@@ -124,7 +124,7 @@ fn anybody_asks_and_everybody_reads_the_answer_without_a_name() {
         slip_of(town, &code).says("下午5点前来水").says("我是柳桂香");
         drop(slip);
         assert_eq!(town.tables_with("13900000001"), Vec::<String>::new(), "the number went with the call");
-        officer.get(&page).ok().hides("去办");
+        officer.get(&page).ok().omits("wait-go-do");
         assert!(town.verify().problems.is_empty());
     });
 }

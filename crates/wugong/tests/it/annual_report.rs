@@ -52,7 +52,10 @@ fn each_figure_opens_its_records_and_a_correction_changes_no_published_number() 
             .click("第1版")
             .says("开展活动72次");
         town.at("2027-04-20 9:00");
-        publish(&report_form(&town.staff(StaffRole::County, town.root))).says("上年同期").says("71").hides("0次");
+        publish(&report_form(&town.staff(StaffRole::County, town.root)))
+            .says("上年同期")
+            .says("71")
+            .omits("settlement-cut");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -69,8 +72,8 @@ fn problems_cannot_be_left_out_and_households_are_a_lower_bound() {
             .is(303)
             .follow()
             .says("一、存在的问题")
-            .hides("下一步")
-            .hides("附件");
+            .omits("annual-section-next_steps")
+            .omits("minutes-attached");
         for (name, bad) in [("month", "2026-05"), ("opening", "坏\u{7}字"), ("problems", "喻红霞不肯出工")] {
             report_form(&staff).forge(name, bad).send().is(422);
         }
@@ -99,7 +102,7 @@ fn states_count_as_of_the_periods_end_and_long_waits_are_problems() {
         let county = town.staff(StaffRole::County, town.root);
         let (_, branches) = crate::organisations_act::eighteen_branches(town);
         crate::promise::raised(town, &town.visitor());
-        report_form(&county).send().is(303).follow().hides("超过30天");
+        report_form(&county).send().is(303).follow().omits("annual-clause-unsorted_needs");
 
         town.at("2027-01-20 9:00");
         let county = town.staff(StaffRole::County, town.root);

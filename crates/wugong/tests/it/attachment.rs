@@ -35,7 +35,11 @@ fn a_file_is_public_from_its_second_reading_until_it_is_taken_down() {
         announce(&author, b"plain text").is(422).shows("upload-foreign");
         town.visitor().get("/announcements").hides("培训材料");
 
-        let page = announce(&author, &word_file()).is(303).follow().hides("下载附件").open("/announcements/{id}/files");
+        let page = announce(&author, &word_file())
+            .is(303)
+            .follow()
+            .omits("attachment-download")
+            .open("/announcements/{id}/files");
         let file = page.links("下载附件1").remove(0);
         page.form_ending("/files").forge("verdict", "publish").send().is(422).says("须由另一人审读");
         town.visitor().get(&file).is(404);

@@ -54,7 +54,7 @@ fn the_bundle_of_a_village_holds_the_book_of_one_that_joined_it() {
 fn an_audit_bundle_names_what_was_changed_in_the_file_or_in_the_database() {
     on_both(|town| {
         let who = town.staff(StaffRole::Supervision, town.village);
-        who.get("/audit-bundles?at=429990101201").ok().shows("refusal-audit-bundle-no-book").hides("结束日期");
+        who.get("/audit-bundles?at=429990101201").ok().shows("refusal-audit-bundle-no-book").omits("export-until");
         let cash = cash::opened(town, "1000");
         let rents = ["20", "30"].map(|amount| cash.put_in(town, FundPurpose::Own, amount));
         crate::bill::paid(town, cash.id, "", rents[0].to.unwrap().purse, "400");

@@ -116,7 +116,7 @@ fn an_award_is_reckoned_for_everybody_with_its_numbers_and_says_what_is_missing(
         let shown = shown.says("造价148,000.50元 − 其他资金75,000元，最多奖73,000.50元");
         let shown = shown.says("奖补 = 75,000元，200,000元，300,000元，73,000.50元中的最小值 = 73,000.50元");
         // Three tenths, thirteen twentieths and one twentieth are the whole, to the last fen.
-        shown.says("21,900.15元").says("47,450.33元").says("3,650.02元").shows("award-ready").hides("还不能申报");
+        shown.says("21,900.15元").says("47,450.33元").says("3,650.02元").shows("award-ready").omits("award-gaps");
         // Schemes of other places are examples until a county takes them into force, each with its base.
         anybody.get("/rules/award-schemes").ok().says("按村民自筹计算").says("投工每个工日折30元").says("每人25元");
         town.activate("award-schemes", 1, town.township, "2026-01-01");
@@ -146,7 +146,7 @@ fn anybody_reckons_with_the_schemes_of_the_county_without_a_sign_in() {
     on_both(|town| {
         let anybody = town.visitor();
         let page =
-            anybody.get("/awards").ok().says("演示〔2026〕1号").says("每个项目最多200,000元").hides("按这个办法可奖补");
+            anybody.get("/awards").ok().says("演示〔2026〕1号").says("每个项目最多200,000元").omits("award-would");
         let form = page.form("/awards#schemes");
         let asked = "/awards?cash=250000&cost=500000&planned=520000&came=35&roll=48&content=9&asked=9";
         let shown = anybody.get(asked).ok().says("按这个办法可奖补200,000元").says("250,000元，全额计入");
@@ -180,7 +180,7 @@ fn an_award_is_claimed_from_the_books_approved_by_another_and_paid_outside() {
         officer.get("/work").ok().shows("work-kind-claim_decide").links("西巷水泥路");
         // A scheme gives once, and who claimed sees no button to approve.
         who.get(&format!("{project}/award")).ok().omits("claim-by-this");
-        who.get(&claim).ok().hides("审批意见");
+        who.get(&claim).ok().omits("claim-note");
         // A refusal says why, and it can be claimed again.
         officer.get(&claim).ok().form_ending("/refuse").send().is(422).says("请填写这一项");
         officer.get(&claim).ok().form_ending("/refuse").set("reason", "缺一张收据的复印件").send().is(303);
@@ -200,7 +200,7 @@ fn an_award_is_claimed_from_the_books_approved_by_another_and_paid_outside() {
         supervision.get("/work").ok().shows("work-kind-payment_confirm");
         // What nobody saw on the account counts for nothing.
         anybody.get(&claim).ok().shows("payment-state-entered").shows("award-no-money-here");
-        anybody.get(&project).ok().hides("奖补已经到账");
+        anybody.get(&project).ok().omits("project-award-paid");
         supervision.get(&claim).ok().form_ending("/confirm").send().is(303);
         anybody.get(&project).ok().says("奖补已经到账18,000元");
         // One that did not arrive is disputed, and takes no room then.
@@ -342,7 +342,7 @@ fn a_bridged_road_gets_an_advance_and_pays_back_what_its_final_account_does_not_
         assert!(!new.asks().contains(&"amount-1") && !new.asks().contains(&"voucher-1"));
         new.send().is(303);
         let open = crate::bill::approved(town, book.id, &format!("project={id}"), purse(FundPurpose::Award(id)), "100");
-        supervision.get(&format!("{project}/account")).ok().says("还有1张报账单没有付").hides("核对无误");
+        supervision.get(&format!("{project}/account")).ok().says("还有1张报账单没有付").omits("final-account-check");
         who.get(&app::cash::bill::bill_url(open)).ok().form_ending("/withdraw").set("reason", "不买了").send().is(303);
         let account =
             supervision.get(&format!("{project}/account")).ok().shows("final-account-unassigned").says("变成60,000元");

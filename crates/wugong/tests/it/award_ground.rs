@@ -32,7 +32,7 @@ fn waits_for_a_new_vote(town: &Town, scheme: &str) {
 
     let page = works.township.get(&claim).ok().shows("project-overturned");
     assert!(!offers(&page, "/approve") && offers(&page, "/refuse"));
-    page.hides("到会的不少于");
+    page.omits("award-min-came");
     assert!(list_tasks(&works.township, "claim_decide").is_empty());
     approval.send().is(422).says("决议已失效，不能");
     assert_eq!(town.verify().problems, []);
@@ -40,14 +40,14 @@ fn waits_for_a_new_vote(town: &Town, scheme: &str) {
     vote_again(town, &works);
     let township = town.staff(StaffRole::Township, town.township);
     take_task(&township, "claim_decide")
-        .hides("已失效")
+        .omits("resolution-overturned")
         .form_ending("/approve")
         .send()
         .is(303)
         .follow()
         .shows("claim-state-approved")
-        .hides("清算后是")
-        .hides("重算后");
+        .omits("claim-head-settled")
+        .omits("claim-head-recalculated");
     assert_eq!(town.verify().problems, []);
 }
 

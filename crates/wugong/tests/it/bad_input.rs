@@ -189,7 +189,7 @@ fn a_sound_that_is_none_keeps_the_words_beside_it_and_says_so_in_the_readers_lan
         let picture = crate::resolution::photo(9);
         let cut = &sound()[..60];
         for bytes in [&b"MZ\x90\0 a program"[..], &picture, cut, &[0; 4096]] {
-            let back = form.clone().upload("say", "voice.wav", "audio/wav", bytes).send().is(422).hides("录音");
+            let back = form.clone().upload("say", "voice.wav", "audio/wav", bytes).send().is(422).omits("need-voice");
             let again = back.need_form();
             assert_eq!((again.value("what"), again.value("where")), (Some("沟堵了"), Some("西巷口")));
         }

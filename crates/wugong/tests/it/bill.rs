@@ -325,7 +325,8 @@ fn the_bands_of_a_county_count_split_bills_together_and_nobody_pays_the_own_hous
         let handler = town.staff(StaffRole::Facilitator, town.village);
         let write = |about: &str, amount: &str| form(town, &handler, cash.id, about, amount).set("witness", "任师傅");
         let third = sent(&write(&about, "2000"));
-        let page = committee.get(&third).ok().says("合起来有6,000元").says("要小组长先同意").hides(">签字批准");
+        let page =
+            committee.get(&third).ok().says("合起来有6,000元").says("要小组长先同意").omits_label("bill-sign-approver");
         page.form_ending("/approve").send().is(422).says("要小组长先同意");
         sign(town, &third);
         town.visitor().get(&third).ok().says("合起来有6,000元").hides("记录本");
@@ -443,7 +444,7 @@ fn two_bills_with_one_bank_reference_point_staff_to_each_other() {
 
         clerk.get(&first).says("第2号报账单用了同一个银行流水号");
         clerk.get(&second).says("第1号报账单用了同一个银行流水号");
-        clerk.get(&third).hides("同一个银行流水号");
-        town.visitor().get(&first).ok().hides("同一个银行流水号");
+        clerk.get(&third).omits("bill-same-reference");
+        town.visitor().get(&first).ok().omits("bill-same-reference");
     });
 }

@@ -336,7 +336,7 @@ fn representatives_decide_what_the_assembly_authorised_them_to_and_nobody_stands
         list.form("/roll/members").set("people", &lines.join("\n")).set("from", "2026-01-01").send().is(303);
         let office = members(&who, VILLAGE, "representative").form("/roll/members").set("basis", "office");
         office.set("people", "葛长9").set("from", "2026-01-01").send().is(303);
-        who.get(&format!("/m/{number}/prepare")).ok().hides("如由代表会议决定");
+        who.get(&format!("/m/{number}/prepare")).ok().omits("step-for-representatives");
 
         // Eight elected and one of the committee are nine: six must come, four be in favour.
         let case =

@@ -51,11 +51,11 @@ fn ask_doctor(town: &Town) -> Vec<String> {
 fn an_officer_is_reminded_in_november_enters_the_next_year_and_corrects_it() {
     on_both(|town| {
         town.at("2027-10-31 9:00");
-        town.staff(StaffRole::County, town.root).get("/work").ok().hides("2028年的放假安排");
+        town.staff(StaffRole::County, town.root).get("/work").ok().omits_filled("days-off-enter", &["2028"]);
         town.at("2027-11-01 9:00");
         town.staff(StaffRole::County, town.root).get("/work").ok().says("还没有2028年的放假安排");
-        town.staff(StaffRole::Committee, town.village).get("/work").ok().hides("2028年的放假安排");
-        town.visitor().get("/rules").ok().says("2028年：还没有放假安排").hides("填写2028年");
+        town.staff(StaffRole::Committee, town.village).get("/work").ok().omits_filled("days-off-enter", &["2028"]);
+        town.visitor().get("/rules").ok().says("2028年：还没有放假安排").omits_filled("days-off-enter", &["2028"]);
 
         town.at("2027-12-28 9:00");
         assert_eq!(raise_need_and_read_deadline(town), "2028-01-03", "2 January is a Sunday");
@@ -69,10 +69,13 @@ fn an_officer_is_reminded_in_november_enters_the_next_year_and_corrects_it() {
             form.send().ok().shows("overlay-unsaved").says("10月1日（周日）至10月8日（周日）").says("放假11天");
         assert_eq!(preview.form(CALENDAR).press("step", "back").ok().form(CALENDAR).content(), form.content());
         assert_eq!(town.read(store::rules::overlay::list_all), []);
-        let page =
-            adopt_form(&form).says("本县2028年的放假安排").says("1月8日（周六）").hides("更严").omits("rules-activate");
+        let page = adopt_form(&form)
+            .says("本县2028年的放假安排")
+            .says("1月8日（周六）")
+            .omits("rules-overlay-note")
+            .omits("rules-activate");
         assert_eq!(raise_need_and_read_deadline(town), "2028-01-04");
-        officer.get("/work").ok().hides("2028年的放假安排");
+        officer.get("/work").ok().omits_filled("days-off-enter", &["2028"]);
         town.visitor().get("/rules").ok().says("国办发明电〔2027〕9号");
 
         let correction = page.open("/overlays/calendar").ok().form(CALENDAR);

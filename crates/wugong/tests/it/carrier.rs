@@ -236,7 +236,7 @@ fn a_request_for_consent_carries_its_code() {
         let (_, code) = town.messages().pop().unwrap().approval.unwrap();
         let call = script.work(town, 0, &[accepted()]);
         assert!(call.contains("approve_card") && call.contains(&code), "{call}");
-        asked.form_ending("/card").set("approval", &code).send().hides("同意码不对");
+        asked.form_ending("/card").set("approval", &code).send().omits("roll-approval-wrong");
     });
 }
 
@@ -267,6 +267,6 @@ fn an_alert_without_a_report_is_not_called_failed() {
             .get(&format!("/s/{}", need.code.to_digit_string()))
             .says("不知道村委会收到")
             .says("给乡镇")
-            .hides("没发成");
+            .omits("danger-alert-failed");
     });
 }

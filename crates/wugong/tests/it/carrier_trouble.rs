@@ -293,7 +293,7 @@ impl Story {
 
     fn assert_no_fault(&self) {
         assert_eq!(self.town.read(store::operating::list_faults), []);
-        self.town.visitor().get("/sign-in").hides("有故障");
+        self.town.visitor().get("/sign-in").omits("texts-broken");
     }
 
     fn ask_for_code(&self, phone: &str) -> Page {
@@ -388,7 +388,7 @@ fn an_empty_balance_is_a_fault_at_once_and_the_alert_goes_out_after_the_top_up()
         story.work(Weather::Fine, 2, 30);
         assert!([VILLAGE, TOWNSHIP, COUNTY].iter().all(|phone| story.has_reached(phone)));
         story.desk().omits("work-kind-operating_mend");
-        story.town.visitor().get("/sign-in").hides("有故障");
+        story.town.visitor().get("/sign-in").omits("texts-broken");
     }
 }
 
@@ -433,11 +433,11 @@ fn typed_numbers_make_a_task_and_only_the_countys_own_number_makes_the_warning()
         fail_code("13700000008");
         story.work(Weather::Blocked, 2, 61);
         story.town.staff(StaffRole::County, story.town.root).get("/operator").says("PORT_NOT_REGISTERED");
-        story.ask_for_code("13700000009").says("有故障").hides("已发到");
+        story.ask_for_code("13700000009").says("有故障").omits("sign-in-code-sent");
 
         story.work(Weather::Fine, 2, 61);
         story.desk().omits("work-kind-operating_mend");
-        story.town.visitor().get("/sign-in").hides("有故障");
+        story.town.visitor().get("/sign-in").omits("texts-broken");
     }
 }
 

@@ -45,7 +45,7 @@ fn a_guessed_pair_needs_a_person_and_another_accounts_statement_is_refused() {
             .form_ending("/pair")
             .press("step", "undo")
             .is(303);
-        let join = apart.follow().hides("自动匹配").form_ending("/pair");
+        let join = apart.follow().omits("month-guess").form_ending("/pair");
         let tick =
             |n| join.values("lines").into_iter().take(n).fold(join.clone(), |form, key| form.tick("lines", key)).send();
         tick(2).is(422);
@@ -64,7 +64,7 @@ fn cash_has_a_limit_and_a_second_person() {
         draw("3000").is(422).says("现金限额");
         let supervisor = town.staff(StaffRole::Supervision, town.village);
         supervisor.get("/work?tab=all").shows("work-kind-cash_confirm");
-        supervisor.get(&cash.path()).form_ending("/cash-seen").send().is(303).follow().hides("第二个人");
+        supervisor.get(&cash.path()).form_ending("/cash-seen").send().is(303).follow().omits("cash-drawn");
         town.staff(StaffRole::Township, town.township)
             .get(&cash.path())
             .form_ending("/cash-limit")
@@ -186,7 +186,7 @@ fn a_lifted_earmark_stands_on_the_first_screen_until_a_second_person_confirms_it
             )
         };
         let [_, second] = [grant(), grant()];
-        town.visitor().get(&cash.path()).hides("还没有核对");
+        town.visitor().get(&cash.path()).omits("cash-unchecked");
         enter(&who, cash, "purses")
             .set("purse", "public")
             .set("to", "own")
@@ -200,7 +200,7 @@ fn a_lifted_earmark_stands_on_the_first_screen_until_a_second_person_confirms_it
         seen.send().is(303);
         town.visitor().get(&cash.path()).shows("cash-unchecked");
         supervisor.get("/work?tab=all").shows("work-kind-transfer_confirm");
-        supervisor.get(&cash.path()).form_ending("/cash-seen").send().is(303).follow().hides("还没有核对");
+        supervisor.get(&cash.path()).form_ending("/cash-seen").send().is(303).follow().omits("cash-unchecked");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -235,7 +235,7 @@ fn an_equal_reference_with_another_amount_is_an_alarm_that_no_typed_balance_eras
             .send()
             .is(422)
             .shows("month-alarm-missing");
-        till.hides("全部匹配").form_ending("/balance").set("balance", "1600").send().is(422);
+        till.omits("month-all-matched").form_ending("/balance").set("balance", "1600").send().is(422);
     });
 }
 
@@ -345,7 +345,7 @@ fn a_reversal_explains_no_debit_of_the_bank() {
         town.staff(StaffRole::Supervision, town.village)
             .get(&open_month(town, cash))
             .says("4月13日 −8,000")
-            .hides("账上只有冲销");
+            .omits("month-unbilled-debit");
         let till = upload();
         till.shows("month-guess").form_ending("/pair").send().is(303);
         let month = open_month(town, cash);

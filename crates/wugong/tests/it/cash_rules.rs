@@ -165,7 +165,7 @@ fn an_older_project_is_named_and_comes_in_with_one_voucher_that_is_no_income() {
             );
             take_in(spent, is_apart).is(422).says("不用改");
             assert_eq!(read_unchecked().1, listed, "the same sums book nothing");
-            town.visitor().get(&book.path()).ok().hides("建账以前的项目");
+            town.visitor().get(&book.path()).ok().omits("cash-older-projects");
             // Saving a gift again must not book it again.
             town.deed(move |deed| {
                 let gifts = store::build::contribution::list_by_project(deed.tx, id, 100)?;

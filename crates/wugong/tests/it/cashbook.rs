@@ -32,7 +32,13 @@ fn close_month(town: &Town, cash: Cash) {
 fn a_committee_opens_its_book_types_money_in_and_reverses_a_mistake() {
     on_both(|town| {
         let (who, anybody) = (town.staff(StaffRole::Committee, town.village), town.visitor());
-        anybody.get("/p/429990101201").ok().menu(&["公开", "村里的钱"]).ok().shows("cash-no-book").hides(">建账");
+        anybody
+            .get("/p/429990101201")
+            .ok()
+            .menu(&["公开", "村里的钱"])
+            .ok()
+            .shows("cash-no-book")
+            .omits_label("cash-open");
         let open =
             who.get("/cashbooks?at=429990101201-H01").ok().open("/p/{code}/cashbook").ok().form_ending("/cashbook");
         let open =
@@ -115,7 +121,7 @@ fn gifts_and_awards_book_themselves_and_a_closed_month_is_corrected_in_the_open_
         let cash = cash::opened(town, "6000");
         let (book, id) = (cash.path(), project_id(&project));
         let (gifts, levy) = (FundPurpose::Gifts(id), FundPurpose::Levy(id));
-        anybody.get(&project).ok().hides("查看明细");
+        anybody.get(&project).ok().omits("cash-project-read");
         who.get(&format!("{book}/keep")).ok().form_ending("/projects").set("apart", "0").send().is(303);
         assert_eq!([cash.free(town, gifts), cash.balances(town).total()], [yuan("5000"), yuan("6000")]);
         let late = give("15000", "0002");

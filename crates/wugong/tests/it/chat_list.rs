@@ -49,7 +49,7 @@ fn of_those_who_come_only_the_number_of_households_is_kept() {
         let list = format!("{}6、刘桂香🌹 13800138000\n⑦李明\n8. 岁月静好\n9. 留贵香\n", entries(1..=5, "2人"));
         let review = paste(&keeper, &meeting, &list).send().ok().says("5户要来").says("待确认（3条）");
         let review = review.says("前面算过了").hides("葛长9").hides("西巷6号");
-        town.visitor().get(&meeting).ok().hides("说要来").hides("粘贴群接龙");
+        town.visitor().get(&meeting).ok().omits("sounding-coming").omits("chat-list-paste");
         let asked = form(&review);
         let (who, name) = (field(&asked, "who-", 0), field(&asked, "name-", 1));
         assert_eq!(asked.value(&who), None, "a namesake is never guessed");

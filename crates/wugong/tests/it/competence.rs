@@ -288,7 +288,11 @@ fn a_community_authorises_its_representatives_and_its_page_vouches_only_for_ente
 
         let pages = [format!("/m/{number}/body"), format!("/m/{number}/prepare")];
         for path in &pages {
-            who.get(path).ok().says("要先经党组织研究讨论。这一步没有人登记").says("第三十条").hides("都登记了");
+            who.get(path)
+                .ok()
+                .says("要先经党组织研究讨论。这一步没有人登记")
+                .says("第三十条")
+                .omits("prepare-steps-whole");
         }
         refused(called(&who, &number, RESIDENTS_REPS), &["没有居民会议对", "城市居民委员会组织法第三十条"]);
 
@@ -302,8 +306,8 @@ fn a_community_authorises_its_representatives_and_its_page_vouches_only_for_ente
         // The study is named, and holds nothing up.
         let other = topic(town, &who, at.village, "广场的灯");
         step(&who, &other, "first_study", town.today());
-        who.get(&format!("/m/{other}/body")).ok().says("已登记：4月13日，党组织研究讨论").hides("没有人登记");
-        resolve(&who, &number).is(303).follow().ok().says("居民会议授权代表会议").hides("党组织");
+        who.get(&format!("/m/{other}/body")).ok().says("已登记：4月13日，党组织研究讨论").omits("step-important");
+        resolve(&who, &number).is(303).follow().ok().says("居民会议授权代表会议").omits("step-body-first_study");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -313,7 +317,7 @@ fn a_hamlets_own_job_is_asked_for_no_first_study_on_sqlite() {
     let town = Town::on_sqlite();
     let who = town.staff(StaffRole::Committee, town.village);
     let number = topic(&town, &who, town.hamlet, "西巷的沟");
-    who.get(&format!("/m/{number}/prepare")).ok().hides("重要的事");
+    who.get(&format!("/m/{number}/prepare")).ok().omits("step-important");
 }
 
 #[test]
@@ -489,8 +493,8 @@ fn a_step_of_one_sitting_is_entered_once_for_several_matters() {
         let form = prepare(&road).hides("别村的事").form_ending("/step").set("body", "branch");
         form.clone().forge("also", &id(&elsewhere)).send().is(422);
         form.tick("also", &id(&lamps)).send().is(303);
-        prepare(&road).hides("尚未登记：党支部提议");
-        prepare(&lamps).hides("尚未登记：党支部提议");
+        prepare(&road).omits_filled("step-lack-not-taken", &["党支部提议"]);
+        prepare(&lamps).omits_filled("step-lack-not-taken", &["党支部提议"]);
         prepare(&pond).says("尚未登记：党支部提议");
         assert_eq!(town.verify().problems, []);
     });

@@ -90,8 +90,8 @@ fn a_slip_raises_a_danger_and_that_of_a_complaint_reaches_only_its_desk() {
 fn nobody_is_promised_who_is_not_there() {
     on_both(|town| {
         let anybody = town.visitor();
-        anybody.get(FORM).ok().says("还没有开通").says("0715-6300000").says("119").hides(">提交<");
-        filled(&anybody, "沟堵了", "").send().follow().says("还没有开通").hides("村委会还没有受理");
+        anybody.get(FORM).ok().says("还没有开通").says("0715-6300000").says("119").omits_label("need-send");
+        filled(&anybody, "沟堵了", "").send().follow().says("还没有开通").omits("need-slip-raised");
 
         let head = town.staff_account(StaffRole::Committee, town.village);
         town.appoint(head, StaffRole::County, town.root);
@@ -131,7 +131,7 @@ fn without_a_carrier_no_page_offers_a_code() {
         let app = town.app_with(|setup| (setup.demo, setup.has_gateway) = (false, false));
         let anybody = Visitor::new(site::build_router(app), town.runtime.clone(), crate::town::HOST);
 
-        let page = anybody.get("/sign-in").ok().hides("没有接通短信");
+        let page = anybody.get("/sign-in").ok().omits("texts-absent");
         assert!(!page.html().contains("by=phone"));
         anybody.get("/sign-in?by=phone").shows("texts-absent").omits("sign-in-send").form("/sign-in/card");
 

@@ -70,7 +70,7 @@ fn each_ledger_has_its_own_sum_and_counts_what_a_second_person_confirmed() {
         confirm(&second, stones.send().is(303).location());
         let page =
             anybody.get(&book).ok().says("收到75,000元").says("自愿出工14个工日").says("合计，11人次").says("共1样");
-        let page = page.hides("等另一个人核对，没有算进去");
+        let page = page.omits("book-waiting");
         assert!(!page.text().contains("75,014") && !page.text().contains("75,015"));
         anybody.get(&format!("/m/{}", passed.number)).ok().shows("gift-say-cash").open("/projects/{id}/book").ok();
         assert!(town.verify().problems.is_empty());

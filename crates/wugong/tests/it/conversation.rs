@@ -55,7 +55,7 @@ fn people_say_what_they_think_and_only_sums_stay() {
         }
         // A later word takes the place of an earlier one.
         say(&people[0], &one, "d").is(303);
-        town.visitor().get(&one).ok().shows("conversation-say-open").hides("人同意，");
+        town.visitor().get(&one).ok().shows("conversation-say-open").omits("conversation-sums");
 
         // Somebody adds a thought, and the committee looks at it by the rules.
         let add = |text: &str| people[1].get(&format!("{one}/answer")).ok().form_ending("/statement").set("text", text);
@@ -69,7 +69,7 @@ fn people_say_what_they_think_and_only_sums_stay() {
         };
         look("从后山绕一条沟", "show");
         look("柳老三家不讲理", "person");
-        town.visitor().get(&one).ok().hides("点了人名");
+        town.visitor().get(&one).ok().omits("statement-fault-person");
         let second =
             town.staff(civic::people::standing::StaffRole::Supervision, town.village).get(&format!("{one}/refusals"));
         second.shows("conversation-refused-by-committee").form_ending("/refusals").set("find", "person").send().is(303);
@@ -114,7 +114,7 @@ fn of_many_people_there_is_a_map_and_of_few_nothing() {
             .says("看法不一的：2句")
             .says("水沟要先修");
         assert!(shown.html().contains("/map.svg\""));
-        town.visitor().get(&few).ok().says("说看法的不到10人").hides("人同意，");
+        town.visitor().get(&few).ok().says("说看法的不到10人").omits("conversation-sums");
         let result = town.visitor().get(&format!("{many}/result.json")).ok().html();
         assert!(result.contains("wugong.opinion/1"), "{result}");
         let picture = town.visitor().get(&format!("{many}/map.svg")).ok();

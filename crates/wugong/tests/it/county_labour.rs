@@ -278,7 +278,7 @@ fn an_office_announces_surveys_and_selects_while_it_owns_a_task() {
         let [office, firm] = [(OrganisationKind::Office, "县文明办"), (OrganisationKind::Firm, "嘉禾米业")]
             .map(|(kind, name)| town.signed_in(town.term_account(town.put_organisation(kind, name, town.root))));
         let is_barred = |who: &Visitor| {
-            who.get(DESK).hides("发起调研");
+            who.get(DESK).omits("survey-begin");
             for path in ["/announcements/new", "/surveys/new"] {
                 who.get(path).is(403);
             }
@@ -359,7 +359,7 @@ fn the_leading_group_continues_its_programme_once_and_its_draft_report_reaches_t
         assert!(duty.links("").contains(&draft));
 
         county.get(&draft).form(&draft).send().is(303);
-        county.get("/work").hides("请审阅发布");
+        county.get("/work").omits("work-kind-report_publish");
 
         let below =
             township.get("/annual-reports/new").form("/annual-reports/new").send().is(303).location().to_owned();

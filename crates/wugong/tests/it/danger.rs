@@ -123,7 +123,7 @@ fn a_live_wire_reaches_the_power_stations_duty_phone_within_a_minute_and_is_clos
         );
         let form = open(&office, &need).says(WORDS).form_ending("/answer");
         form.set("adoption", "adopted").set("reply", "线接好了。").send().is(303);
-        slip(town, &need).says("供电所答复了").says("线接好了").shows("danger-not-removed").hides("办结时间");
+        slip(town, &need).says("供电所答复了").says("线接好了").shows("danger-not-removed").omits("danger-ended");
         office.get("/dangers").ok().shows("danger-not-removed");
         let form = open(&office, &need).says(WORDS).form_ending("/progress");
         form.clone().press("step", "repaired").is(422).shows("referral-repaired-how");
@@ -219,7 +219,7 @@ fn the_slip_tells_the_truth_about_missing_phones_and_gateways() {
 
         let tried = wire(town, &town.visitor());
         Worker::new(town.app.clone()).run_due_jobs(&wugong::messages::FileTransport::new(&town.data)).unwrap();
-        slip(town, &tried).says("本站没接通短信，乡镇收不到短信").hides("发了短信").hides("县里没留");
+        slip(town, &tried).says("本站没接通短信，乡镇收不到短信").omits("danger-alert-sent").hides("县里没留");
 
         let (lost, broken) = (wire(town, &town.visitor()), Gateway { broken: true, ..Gateway::default() });
         for _ in 0..store::messages::SEND_ATTEMPTS_MAX {
@@ -227,7 +227,7 @@ fn the_slip_tells_the_truth_about_missing_phones_and_gateways() {
             town.wait_minutes(1);
         }
         assert_eq!(broken.got.into_inner().unwrap().len(), 64);
-        slip(town, &lost).says("给乡镇的短信没发成").hides("发了短信");
+        slip(town, &lost).says("给乡镇的短信没发成").omits("danger-alert-sent");
         town.staff(StaffRole::County, town.root).get("/operator").ok().shows("operator-instead-danger");
     });
 }
@@ -300,7 +300,7 @@ fn a_danger_that_its_raiser_marks_again_is_lowered_only_by_the_level_above() {
             open(level, &need).form_ending("/danger").send().is(303);
             let lowered = slip(town, &need).says("认为没有危险").shows("danger-still-there");
             assert!(!lowered.html().contains("/danger?at="));
-            lowered.form_ending("/danger").send().is(303).follow().hides("认为没有危险").shows("hazard-wire");
+            lowered.form_ending("/danger").send().is(303).follow().omits("danger-lowered").shows("hazard-wire");
 
             open(level, &need).shows("refusal-danger-marked-again").offers_no("/danger");
             left_open.send().shows("refusal-danger-marked-again");
@@ -525,6 +525,6 @@ fn a_page_that_fails_to_take_a_danger_says_so_and_gives_the_numbers() {
             let page = who.post(path, &[("csrf", "stale"), ("what", WORDS)]).is(403).shows("error-nobody-told");
             assert_eq!(page.links("119"), ["tel:119"]);
         }
-        who.get("/nowhere").is(404).hides("还没有通知到任何人");
+        who.get("/nowhere").is(404).omits("error-nobody-told");
     });
 }

@@ -42,7 +42,7 @@ fn a_bad_photo_recording_point_or_text_is_left_out_and_the_alert_goes() {
             assert_eq!(alerted(town), [VILLAGE]);
         }
         for (form, _) in list_forms(town, &facility) {
-            form.send().is(303).follow().ok().hides("不用再报");
+            form.send().is(303).follow().ok().omits("danger-left-out");
         }
         assert_eq!(town.verify().problems, []);
     });

@@ -87,7 +87,7 @@ fn a_published_report_and_a_match_finish_their_tasks() {
         account.get("/offers/own").form("/offers/own").press("answer", "yes").is(303);
         let suggested = list_suggestions(&county.get(&matching));
         assert!(suggested.contains("/offers/") && !suggested.contains("/organisations/"), "{suggested}");
-        finish(&county, &matching, &wanted).is(303).follow().hides("进行中");
+        finish(&county, &matching, &wanted).is(303).follow().omits("task-state-open");
 
         assert_eq!(check_figures(town, &page), [0, 0, 1, 0, 2]);
         town.visitor().get(&format!("{page}?list=match")).open("/offers/{id}").ok();

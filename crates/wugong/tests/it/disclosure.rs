@@ -97,14 +97,14 @@ fn a_month_in_which_money_came_in_is_told_in_the_next_and_a_late_sheet_is_seen_a
         second.get(&contribution).ok().form_ending("/confirm").send().is(303);
         assert_eq!((worker.create_due_disclosures().unwrap(), worker.create_due_disclosures().unwrap()), (1, 0));
         let list = "/disclosures?at=429990101201";
-        town.visitor().get(list).ok().says("2026年5月财务公开").says("6月30日 待公开").hides("已超");
+        town.visitor().get(list).ok().says("2026年5月财务公开").says("6月30日 待公开").omits("days-over");
         town.at("2026-07-02 8:00");
         town.visitor().get(list).ok().says("已超2天");
         let form = who.get(list).ok().click("2026年5月财务公开").ok().form_ending("/hang-out");
         let details = form.value("original").unwrap().to_owned();
         assert!(details.contains(&passed.number) && details.contains("钱3,000元"), "{details}");
         form.send().is(303);
-        town.visitor().get(list).ok().says("7月2日公开，晚于期限").hides("已超");
+        town.visitor().get(list).ok().says("7月2日公开，晚于期限").omits("days-over");
         assert!(town.verify().problems.is_empty());
     });
 }

@@ -41,7 +41,7 @@ fn no_form_of_residents_opens_after_its_last_day() {
         town.wait_minutes(100 * DAY_MINUTES);
         let reader = town.resident(person);
         for (path, words) in &doors {
-            assert!(!has_form(&opened(&reader, path).says(words).hides("可以改")), "{path}");
+            assert!(!has_form(&opened(&reader, path).says(words).omits("poll-before")), "{path}");
         }
     });
 }
@@ -52,7 +52,7 @@ fn a_counted_vote_opens_its_result() {
         let people = households(town, 12);
         let vote = poll::counted(town, &committee(town), &town.public_matter(town.hamlet, "剩的钱"));
         assert_eq!(people[0].get(&format!("{vote}/ballot")).is(303).location(), vote);
-        people[0].get(&format!("{vote}?voted=1")).ok().says("路灯").hides("想改").hides("可以改");
+        people[0].get(&format!("{vote}?voted=1")).ok().says("路灯").omits("poll-thanks").omits("poll-before");
     });
 }
 

@@ -104,7 +104,7 @@ fn a_step_is_mended_within_days_of_the_yards_yes() {
         let again = dear.send().is(422).says("门口小事最多3,000元").form_ending("/doorstep").set("estimate", "一千二");
         let job = again.send().is(303).location().to_owned();
         assert_eq!(again.send().is(303).location(), job);
-        anybody.get(LIST).ok().click("补台阶").ok().says("办理中").says("1,200元").hides("拆分");
+        anybody.get(LIST).ok().click("补台阶").ok().says("办理中").says("1,200元").omits("procedure-split-title");
         anybody.get(&format!("{job}/photo/1")).ok();
         anybody.get(&format!("{job}/photo/2")).is(404);
         anybody.get("/search?q=台阶").ok().says("补台阶");
@@ -127,7 +127,7 @@ fn a_step_is_mended_within_days_of_the_yards_yes() {
         let second = opening(&who, &talk, "塘边栏杆", "2000").send().is(303).location().to_owned();
         anybody.get(&job).ok().says("合起来是3,200元，超过了3,000元");
         who.get(&second).ok().form_ending("/drop").set("reason", "并到明年的项目里").send().is(303);
-        anybody.get(&job).ok().hides("超过了");
+        anybody.get(&job).ok().omits("doorstep-split");
 
         // With a cash book, the one bill says the cost.
         let cash = crate::cash::opened(town, "5000");

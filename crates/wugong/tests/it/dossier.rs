@@ -102,7 +102,7 @@ fn a_dossier_verifies_without_a_database_and_holds_nothing_of_persons() {
         let (number, committee) = eventful(town);
         let auditor = town.staff(StaffRole::Auditor, town.root);
         committee.get(&format!("/m/{number}")).ok().omits("dossier-read");
-        auditor.get(&format!("/m/{number}")).ok().open("/m/{number}/dossier").ok().hides("签字单子也放进去");
+        auditor.get(&format!("/m/{number}")).ok().open("/m/{number}/dossier").ok().omits("dossier-papers");
         let path = taken(town, &auditor, &number);
         let found = check(&path);
         assert_eq!(found.report.faults, [], "{}", town.engine);
@@ -253,7 +253,7 @@ fn photos_go_along_and_signed_papers_only_for_who_may_see_them() {
         let opened = "SELECT COUNT(*) FROM opening WHERE county_id = $1 AND kind = 'papers'";
         assert_eq!(town.read(move |tx| tx.fetch_number(opened, &[])), 1, "the village sees that names were opened");
         let auditor = town.staff(StaffRole::Auditor, town.root);
-        let own = auditor.get(&format!("/m/{number}/dossier")).ok().hides("签字单子也放进去").omits("dossier-save");
+        let own = auditor.get(&format!("/m/{number}/dossier")).ok().omits("dossier-papers").omits("dossier-save");
         own.form_ending("/dossier").smuggle("papers", "yes").send().is(303);
         let path = auditor.get(&format!("/m/{number}/dossier")).ok().open("/dossiers/{id}").ok().bytes;
         let path = keep(town, &path);

@@ -126,7 +126,7 @@ fn stopped_works_say_so_everywhere_and_end_their_promise_until_others_follow() {
         assert_eq!(list_bare_titles(&crawl(&works), "已停建"), [""; 0]);
 
         let anybody = town.visitor();
-        anybody.get(&format!("/m/{}", works.number)).ok().hides("进行中");
+        anybody.get(&format!("/m/{}", works.number)).ok().omits("stage-state-open");
         anybody.get(&format!("/card?of={}", works.path)).ok().says("（工程已停建）");
         let promise = load_promise(town, &works);
         anybody

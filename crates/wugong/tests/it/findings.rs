@@ -113,7 +113,7 @@ fn drawn_villagers_outnumber_the_delegates_and_the_committee_must_answer_them() 
         form.clone().untick("agreed", "1").send().is(422).shows("panel-read-back-first");
         let talk = form.send().is(303).follow().open("/talks/{id}").says("抽中的村民到了3人").path;
         staff.get(&format!("{talk}/note")).is(403);
-        people[0].get("/").hides("小组抽出来了");
+        people[0].get("/").omits("work-kind-panel_sit");
         let object =
             people[1].get(&format!("{panel}/advice")).forms().into_iter().find(|form| form.action.contains("/advice/"));
         object.unwrap().send().is(303).follow().omits("panel-advice-common");

@@ -236,7 +236,7 @@ fn an_office_owes_its_yes_until_it_is_done() {
             .set("reply", "来换灯泡")
             .send()
             .is(303);
-        slip(town, code).hides("办好了");
+        slip(town, code).omits("matter-word-build-done");
 
         let report = officer.get("/work/organisation").ok().links("").into_iter().find(|link| link.ends_with("/done"));
         officer

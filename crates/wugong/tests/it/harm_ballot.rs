@@ -174,7 +174,7 @@ fn my_sheet_counts_as_two_people_read_it() {
         let form = checker
             .get(&format!("{poll}/check"))
             .ok()
-            .hides("录得不一样")
+            .omits("poll-paper-differing")
             .omits("poll-differing")
             .form_ending("/witness")
             .set("went_out", "3");
@@ -249,10 +249,10 @@ fn the_typists_cannot_subtract_the_paper_and_read_my_ballot() {
             let facts: Vec<(String,)> =
                 town.read(|tx| tx.fetch_all("SELECT facts FROM entry WHERE county_id = $1 AND noun = 'poll'", &[]));
             let recorded = |words: &str| facts.iter().any(|(facts,)| facts.contains(words));
-            let page = town.visitor().get(&poll).ok().hides("选它");
+            let page = town.visitor().get(&poll).ok().omits("poll-bought");
             if east == 1 {
-                page.says("收到的票不足10张").hides("手机上交的");
-                town.visitor().get(&format!("/m/{number}")).ok().hides("张票");
+                page.says("收到的票不足10张").omits("poll-ways");
+                town.visitor().get(&format!("/m/{number}")).ok().omits("poll-ballots");
                 assert!(!recorded("ballots") && !recorded("paper") && !recorded("\"sheets\":3"));
                 assert_eq!(
                     ids(town, "SELECT id FROM poll WHERE county_id = $1 AND ballots IS NULL AND sheets = 0").len(),

@@ -277,7 +277,7 @@ fn a_chair_cannot_bury_a_complaint_that_came_unmarked() {
         page_of(&chair, &need).ok().open("/needs/{id}/note").ok().says("镇司法所").says("钱多多").hides(PHONE);
         page_of(&chair, &need).form_ending("/answer").set("reply", "没有这回事。").send().is(303);
         let register = township.get("/complaints").ok().says("村委会，柳村官 4月12日").says("4月12日移交给镇司法所");
-        register.hides(WORDS).hides("钱多多").hides("柳塆").omits("complaint-take-send");
+        register.hides(WORDS).hides("钱多多").omits("demo-text-hamlet").omits("complaint-take-send");
         township.get(&case(&need)).is(404);
         town.at("2026-04-13 9:00");
         let form = town.visitor().get(&slip(&need)).ok().form_ending("/pass").set("desk", "township");
@@ -315,7 +315,7 @@ fn the_register_comes_page_by_page_and_ends_at_the_township() {
             (first.links_to("/complaints/{id}"), first.open("/complaints?after").ok().links_to("/complaints/{id}"));
         assert!(one.len() == 20 && two.len() == 2 && two.iter().all(|link| !one.contains(link)));
         let far = town.staff(StaffRole::Township, town.put_place("429990102000", "河口镇", "", Some(town.root)));
-        far.get("/complaints").ok().hides("竹溪村");
+        far.get("/complaints").ok().omits("demo-text-village");
         far.get(&one[0]).is(404);
     });
 }

@@ -350,8 +350,10 @@ fn while_a_levy_runs_a_second_body_reads_an_announcement_about_paying() {
         ] {
             announce(text).is(422);
         }
-        let stopped =
-            announce("请各户到村部签字。钱的事以后再说。").is(422).shows("wording-second-reader").hides("不能这样公开");
+        let stopped = announce("请各户到村部签字。钱的事以后再说。")
+            .is(422)
+            .shows("wording-second-reader")
+            .omits("wording-stopped");
         stopped
             .forms()
             .into_iter()
@@ -503,7 +505,8 @@ fn somebody_whom_a_fault_report_or_an_objection_names_neither_sees_its_author_no
         let report = author.get(&format!("{}/report", crate::manage::old(town).1)).ok().form_ending("/report");
         report.set("words", "窗户破了，柳主任不修").tick("named", "1").send_to_village().is(303);
         let fault = chair.get("/work?kind=fault_mend").ok().open("/faults/{id}").ok().hides("喻红霞");
-        let fault = fault.shows("refusal-need-handler-named").hides("派工").offers_no("/mend").offers_no("/dismiss");
+        let fault =
+            fault.shows("refusal-need-handler-named").omits("work-order-give").offers_no("/mend").offers_no("/dismiss");
         dismiss_unoffered(town, &chair, &fault.path).shows("refusal-need-handler-named");
         let objection = author.get(&format!("{posting}/object")).ok().form_ending("/object");
         objection.set("text", "柳主任把活给了弟弟").set("who", "named").send_to_village().is(303);
@@ -605,7 +608,7 @@ fn neither_a_new_card_nor_an_association_reaches_a_residents_support_or_offer() 
         town.wait_minutes(5);
         for other in [sign_in_by_card(town, &town.card(target.id)), chamber] {
             for path in [&proposal, "/offers/own", "/mine", "/mine/data"] {
-                let page = other.get(path).hides("电工").hides("想请您");
+                let page = other.get(path).omits("trade-wiring").omits("offer-question");
                 assert!(!page.html().contains("name=\"back\" value=\"1\""), "{path}");
             }
             // Each request is taken or refused, and the story then shows that nothing of hers has changed.
@@ -645,7 +648,13 @@ fn a_new_cards_button_is_the_same_whether_or_not_the_resident_had_signed() {
             town.wait_minutes(5);
             let card = sign_in_by_card(town, &town.card(who));
             crate::proposal::support(&card, &page);
-            card.get(&page).says("撤回").form_ending("/support").press("back", "1").is(303).follow().hides("撤回");
+            card.get(&page)
+                .says("撤回")
+                .form_ending("/support")
+                .press("back", "1")
+                .is(303)
+                .follow()
+                .omits("we-too-take-back");
         }
         assert_eq!(
             crate::survey::ids(town, "SELECT resident_id FROM idea_support WHERE county_id = $1"),
@@ -669,7 +678,7 @@ fn a_new_card_cannot_tell_unnoticed_who_tapped_we_too() {
         report_lost(town, NAME).is(303);
         let card = sign_in_by_card(town, &town.card(target.id));
         for matter in &matters {
-            card.get(matter).ok().hides("您点过");
+            card.get(matter).ok().omits("we-too-said");
             crate::we_too::tap(&card, matter);
             card.get(matter).ok().says("您点过");
         }

@@ -169,7 +169,7 @@ fn a_question_that_she_alone_answered_has_no_count() {
         committee(town).get(&format!("{survey}/keep")).ok().form_ending("/close").send().is(303);
 
         let anybody = town.visitor();
-        anybody.get(&survey).ok().says("答这题的10份").says("答的不到10人").hides("答这题的1份");
+        anybody.get(&survey).ok().says("答这题的10份").says("答的不到10人").omits_filled("survey-share", &["1"]);
         anybody.get(&format!("/m/{number}")).ok().says("一共10人").says("答的不到10人").hides("一共1人");
         anybody.get(&talk).ok().says("10人同意").says("答的不到10人").says("钱不够就分两年").hides("1人不同意");
         let api: Json = serde_json::from_slice(&anybody.get(&format!("/api/v1{survey}")).ok().bytes).unwrap();
@@ -241,10 +241,10 @@ fn a_small_hamlet_learns_it_before_it_asks_and_can_ask_the_village() {
             ("conversation", "answer", &[("title", "怎么排水"), ("statements", "先修沟\n先修路\n分两年")]),
         ];
         for (kind, answering, fields) in forms {
-            who.get(&format!("/m/{large}/{kind}")).ok().hides("不会有结果");
+            who.get(&format!("/m/{large}/{kind}")).ok().omits("few-households");
             let page = who.get(&format!("/m/{small}/{kind}")).ok().says("不会有结果");
             page.open("/talks/new").ok().says("西巷水泥路").form("/talks/new");
-            let wider = page.click("改问整个竹溪村").ok().hides("不会有结果").form_ending(kind);
+            let wider = page.click("改问整个竹溪村").ok().omits("few-households").form_ending(kind);
             let wider = wider.send().is(422).says("这次问整个竹溪村").form_ending(kind);
             let filled = fields.iter().fold(wider, |form, (name, value)| form.set(name, value));
             filled.clone().forge("circle", "429990101000").send().is(403);

@@ -115,7 +115,7 @@ fn my_consent_ends_with_its_errand_and_i_am_told() {
         help(&helper, me, "ballot");
         vote(&helper, &poll, &[5]).is(303);
         send(town, &helper, &format!("{poll}/ballot"), ("pick", "4")).is(409).shows("refusal-consent-errand-over");
-        helper.get(&poll).ok().hides("您正在替");
+        helper.get(&poll).ok().omits("acting-for");
         assert_eq!(told(town, "柳村官替您交了一张票"), 1);
         for page in ["/mine", "/mine/data", "/mine/export"] {
             own.get(page).ok().shows("notification-deed-ballot");
@@ -128,7 +128,7 @@ fn my_consent_ends_with_its_errand_and_i_am_told() {
         let talk = form.set("title", "清沟").set("statements", &lines.join("\n")).send().is(303);
         help(&helper, me, "conversation");
         let second = crate::conversation::say(&helper, talk.location(), "aa").is(303).follow().ok();
-        second.form_ending("/answer").set("say-7", "agree").send().is(303).follow().hides("您正在替");
+        second.form_ending("/answer").set("say-7", "agree").send().is(303).follow().omits("acting-for");
         assert_eq!(told(town, "替您说了看法"), 1);
 
         own.get("/mine/erase").form("/mine/erase").set("what", "all").tick("sure", "1").send().is(303);
@@ -211,7 +211,7 @@ fn without_a_phone_i_get_a_note_and_nothing_leads_from_my_unnamed_words_to_me() 
                 form.send().is(303).location(),
                 "a double tap gets the same slip"
             );
-            helper.get("/mine").ok().hides("您正在替");
+            helper.get("/mine").ok().omits("acting-for");
         };
         raise("anonymous");
         let traces = "SELECT id FROM consent WHERE county_id = $1 AND resident_id IS NOT NULL

@@ -224,7 +224,7 @@ fn a_name_needs_the_persons_own_yes_for_that_very_text() {
         // She is not asked again, but may change her mind.
         chair.get("/mine/texts").form_ending("/drop").send().is(303);
         hold(&thanks);
-        she.get("/mine").hides("想写上您的名字");
+        she.get("/mine").omits("wording-mine-waiting");
         let again =
             she.get("/mine/texts").forms().into_iter().find(|form| form.value("id").is_some_and(|own| own != id));
         again.unwrap().press("say", "yes").is(303);

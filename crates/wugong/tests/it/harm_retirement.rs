@@ -43,7 +43,7 @@ fn a_function_ends_after_public_notice_and_can_be_brought_back() {
             town.runtime.clone(),
             crate::town::HOST,
         );
-        other.get(&matter).ok().hides("查看公告");
+        other.get(&matter).ok().omits("retirement-read");
         notice(town, "poll", 29).send().is(422).says("5月12日").says("并入省里的平台");
         notice(town, "poll", 366).send().is(422);
         notice(town, "installation", 59).send().is(422);
@@ -65,7 +65,7 @@ fn a_function_ends_after_public_notice_and_can_be_brought_back() {
         let late = who.get(&new).ok().form(&new).set("title", "写了半天的题目");
         town.at("2026-05-13 0:00");
         late.send().is(409).says("已经停用").says("镇便民中心").says("写了半天的题目");
-        who.get(&matter).ok().hides(&new).hides("查看公告");
+        who.get(&matter).ok().hides(&new).omits("retirement-read");
         who.get(&format!("{matter}/panel")).ok();
         call_off(town);
         who.get(&new).ok();
@@ -154,8 +154,11 @@ fn a_function_unused_for_a_year_is_proposed_and_never_retired_by_the_program() {
             town.staff(StaffRole::County, town.root).get(path).ok()
         };
         page("2027-04-12 9:00", KEEP).says("没有闲置满一年的功能");
-        page("2027-04-13 9:00", KEEP).says("抽签小组：2026年4月12日以后没用过").hides("轮值表：").hides("整个网站：");
-        page("2027-06-02 9:00", KEEP).says("轮值表：2026年6月1日以后没用过").hides("竹溪村");
+        page("2027-04-13 9:00", KEEP)
+            .says("抽签小组：2026年4月12日以后没用过")
+            .omits("case-copy-roster")
+            .hides(&format!("{}：", crate::keys::find_fixed_message("function-installation")));
+        page("2027-06-02 9:00", KEEP).says("轮值表：2026年6月1日以后没用过").omits("demo-text-village");
         page("2027-06-02 9:00", "/operator").says("有7项功能一年没用过");
         wugong::work::Worker::new(town.app.clone())
             .seal_entries_and_run_periodic_work(&mut Default::default())

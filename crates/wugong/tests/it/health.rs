@@ -73,7 +73,7 @@ fn a_stale_backup_and_an_altered_row_are_duties_and_each_sends_one_message() {
         assert!(rename("改过的村"));
         officer.get("/work").says("恢复时会被拒绝");
         assert!(!rename("梨园村"));
-        officer.get("/work").hides("恢复时会被拒绝");
+        officer.get("/work").omits("health-record-altered");
         assert_eq!(count_alarms(&town.data), sent + 1, "at most one message an hour");
 
         town.wait_minutes(61);

@@ -65,9 +65,9 @@ fn a_vote_is_one_tap_away_and_stops_waiting_for_the_household_that_voted() {
         people[0].get("/").ok().shows("place-act-none");
         people[0].get(&format!("/m/{number}")).ok().shows("duty-took-part");
         assert!(section(&people[0].get("/mine").ok(), "answered").contains(VOTE));
-        people[1].get("/").ok().says(VOTE).hides("现在没有需要您参与的事");
+        people[1].get("/").ok().says(VOTE).omits("place-act-none");
         // The sheet for the board tells nothing about the person who prints it.
-        people[0].get("/").menu(&["公开", "通知", "打印这一周"]).ok().says(VOTE).hides("参加过了").leads(HOME);
+        people[0].get("/").menu(&["公开", "通知", "打印这一周"]).ok().says(VOTE).omits("duty-took-part").leads(HOME);
     });
 }
 
@@ -95,7 +95,7 @@ fn a_free_turn_is_open_to_all_and_a_taken_turn_is_ones_own() {
         people[0].get(&roster).ok().form_ending("/take").send().is(303);
         for path in ["/", "/mine"] {
             people[0].get(path).ok().shows("duty-own-turn");
-            people[1].get(path).ok().hides("轮到您");
+            people[1].get(path).ok().omits("duty-own-turn");
         }
     });
 }
@@ -147,10 +147,10 @@ fn a_road_under_construction_says_so_everywhere() {
     on_both(|town| {
         let (_, passed, _) = project::building(town);
         let (anybody, matter) = (town.visitor(), format!("/m/{}", passed.number));
-        let page = anybody.get(&matter).ok().shows("matter-works-building").says("资金：已落实").hides("公示结束");
+        let page = anybody.get(&matter).ok().shows("matter-works-building").says("资金：已落实").omits("postings-over");
         assert!(page.html().contains("<details class=\"fold\">"));
         for end in ["", "/stages/build", "/matters?as=csv"] {
-            anybody.get(&format!("{HOME}{end}")).ok().shows("matter-word-build-open").hides("公示结束");
+            anybody.get(&format!("{HOME}{end}")).ok().shows("matter-word-build-open").omits("postings-over");
         }
         town.wait_minutes(300 * 24 * 60);
         anybody.get(&matter).ok().shows("matter-works-late");

@@ -110,9 +110,10 @@ fn no_difference_between_the_counts_of_what_was_heard_reveals_a_small_one() {
         raise(town.village_2, Category::Road, 2);
         raise(town.hamlet, Category::Waste, 4);
         let county = town.staff(StaffRole::County, town.root).get("/work").menu(&["事情", "反映"]).ok();
-        let township = county.says("用水：6件").says("道路：5件").hides("垃圾").hides("7件").click("官桥镇：6件").ok();
+        let township =
+            county.says("用水：6件").says("道路：5件").omits("category-waste").hides("7件").click("官桥镇：6件").ok();
         township.says("竹溪村：6件").says("其他地方合计：5件").hides("梨园村").hides("7件");
-        committee(town).get("/heard?at=429990101201-H01").ok().says("用水：6件").hides("道路");
+        committee(town).get("/heard?at=429990101201-H01").ok().says("用水：6件").omits("category-road");
         committee(town).get("/heard?year=2025").ok().says("哪一类都不到5件");
         committee(town).get("/heard?at=429990101202").is(403);
     });

@@ -52,7 +52,7 @@ fn county_posts_work_only_from_their_networks_and_the_log_holds_only_staff() {
         let officer = Member::new(town, StaffRole::County, town.root).login;
         let clerk = Member::new(town, StaffRole::Committee, town.village).login;
 
-        sign_in(&street, &officer, "不是这个").hides("办公网络");
+        sign_in(&street, &officer, "不是这个").omits("sign-in-other-network");
         sign_in(&street, &officer, PASSWORD).shows("sign-in-other-network");
         sign_in(&office, &officer, PASSWORD).is(303);
         street.set_cookie(web::SESSION_COOKIE, &office.cookie(web::SESSION_COOKIE).unwrap());

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::LazyLock;
 
-/// The first line of each Chinese message.
+/// Each Chinese message. One that chooses between variants has a line for each.
 static MESSAGES: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
     let mut messages = BTreeMap::new();
     read_folder(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../app/words/zh-CN"), &mut messages);
@@ -20,19 +20,36 @@ fn read_folder(folder: &Path, messages: &mut BTreeMap<String, String>) {
         }
 
         let source = std::fs::read_to_string(path).unwrap();
-        let pairs = source.lines().filter_map(|line| line.split_once(" = "));
-        messages.extend(pairs.map(|(key, text)| (key.to_owned(), text.trim().to_owned())));
+        let mut key = "";
+        for line in source.lines() {
+            if line.starts_with(' ') {
+                messages.entry(key.to_owned()).and_modify(|text| *text = format!("{text}\n{}", line.trim()));
+            } else if let Some((name, text)) = line.split_once(" =") {
+                key = name;
+                messages.insert(key.to_owned(), text.trim().to_owned());
+            }
+        }
     }
 }
 
 #[track_caller]
 fn find_message(key: &str) -> &'static str {
-    MESSAGES.get(key).unwrap_or_else(|| panic!("{key} is in no words file"))
+    find_variants(key).lines().next().unwrap()
+}
+
+#[track_caller]
+fn find_variants(key: &str) -> &'static str {
+    MESSAGES.get(key).unwrap_or_else(|| panic!("{key} is in no words file")).trim_start()
+}
+
+/// The words between a message's values.
+fn list_fixed_parts(message: &str) -> impl DoubleEndedIterator<Item = &str> {
+    message.split('{').map(|part| part.rsplit('}').next().unwrap().trim())
 }
 
 /// For a message without values, which would otherwise be found nowhere.
 #[track_caller]
-fn find_fixed_message(key: &str) -> &'static str {
+pub fn find_fixed_message(key: &str) -> &'static str {
     let message = find_message(key);
     assert!(!message.contains('{'), "{key} has values");
     message
@@ -40,8 +57,7 @@ fn find_fixed_message(key: &str) -> &'static str {
 
 /// Whether the text has the message's own words in their order, with anything in the place of its values.
 fn contains_message(text: &str, message: &str) -> bool {
-    let mut parts = message.split('{').map(|part| part.rsplit('}').next().unwrap().trim());
-    parts.try_fold(text, |rest, part| Some(&rest[rest.find(part)? + part.len()..])).is_some()
+    list_fixed_parts(message).try_fold(text, |rest, part| Some(&rest[rest.find(part)? + part.len()..])).is_some()
 }
 
 impl Page {
@@ -53,10 +69,32 @@ impl Page {
         self
     }
 
-    /// Expects the message with this key nowhere.
+    /// Expects the message with this key nowhere, whatever its values. Its longest fixed part stands for it.
     #[track_caller]
-    pub fn omits(self, key: &str) -> Self {
-        self.hides(find_fixed_message(key))
+    pub fn omits(mut self, key: &str) -> Self {
+        for variant in find_variants(key).lines().filter(|line| !line.ends_with("->") && *line != "}") {
+            let words = variant.trim_start_matches('*').strip_prefix('[').and_then(|rest| rest.split_once(']'));
+            let parts = list_fixed_parts(words.map_or(variant, |(_, words)| words));
+            self = self.hides(parts.rev().max_by_key(|part| part.chars().count()).unwrap());
+        }
+        self
+    }
+
+    /// Expects the message nowhere with these first values.
+    #[track_caller]
+    pub fn omits_filled(self, key: &str, values: &[&str]) -> Self {
+        let mut parts = list_fixed_parts(find_message(key));
+        let mut words = parts.next().unwrap().to_owned();
+        for (value, part) in values.iter().zip(parts) {
+            words = format!("{words}{value}{part}");
+        }
+        self.hides(&words)
+    }
+
+    /// Expects no button, link or tag that reads just this message. A sentence may contain it.
+    #[track_caller]
+    pub fn omits_label(self, key: &str) -> Self {
+        self.hides(&format!(">{}<", find_fixed_message(key)))
     }
 
     /// Follows the link with this message, where several links lead to one route.

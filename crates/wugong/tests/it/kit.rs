@@ -488,7 +488,7 @@ fn a_point_that_a_phone_marked_as_a_need_reaches_the_committee() {
         let points = town.read(move |tx| store::decide::point::list_by_meeting(tx, id));
         let slip = format!("/talks/{id}/point/{}/slip", points.iter().find(|one| one.need.is_some()).unwrap().id);
         keeper.get(&slip).is(303).follow().shows("need-slip-hold");
-        town.visitor().get(&slip).ok().hides("谁拿着这张条");
+        town.visitor().get(&slip).ok().omits("need-slip-hold");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -527,6 +527,6 @@ fn a_point_that_is_added_after_the_read_back_ends_the_claim_that_all_agreed() {
         keeper.get(&format!("{talk}/end")).ok().form_ending("/end").press("agreed", "1").is(303);
         town.visitor().get(&talk).ok().says("大家说对");
         note("水沟不用清了");
-        town.visitor().get(&talk).ok().hides("大家说对");
+        town.visitor().get(&talk).ok().omits("kit-page-agreed");
     });
 }

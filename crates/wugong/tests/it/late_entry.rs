@@ -41,7 +41,7 @@ fn what_came_before_the_acceptance_is_entered_until_the_final_account_is_posted(
             .send()
             .follow()
             .says("石板8块")
-            .hides("又有变动");
+            .omits("refusal-closing-overtaken");
         for form in opened_earlier {
             form.send().is(422).shows("refusal-closing-posted");
         }
@@ -65,7 +65,7 @@ fn an_account_is_not_posted_over_unconfirmed_or_later_entries() {
         check.send().is(422).shows("refusal-closing-overtaken");
         page().form_ending("/refuse").set("opinion", "少算一笔").send().is(303);
         account::form(&who, &project).send().is(303);
-        page().form_ending("/check").send().follow().hides("又有变动");
+        page().form_ending("/check").send().follow().omits("refusal-closing-overtaken");
         // Money can still go back. The posted account and its sheet then say that they are out of date.
         who.get(late.location()).form_ending("/return").set("reason", "多收了").send().is(303);
         let shown = town.visitor().get(&page().path).shows("refusal-closing-overtaken");

@@ -151,7 +151,7 @@ fn a_total_says_when_only_some_rows_are_listed() {
         take(gifts(&who, &project, format!("日期,姓名,做什么,工日{rows}")));
 
         let book = town.visitor().get(&format!("{project}/book")).shows("book-sum-with-unlisted");
-        book.open("/projects/{id}/book").says("清第21段沟").hides("只列出部分");
+        book.open("/projects/{id}/book").says("清第21段沟").omits("book-sum-with-unlisted");
     });
 }
 
@@ -212,7 +212,7 @@ fn a_final_account_comes_from_a_table_and_from_its_own_export() {
         let files = exports(town, &format!("{project}/account?"));
         assert_eq!(workbook::sum(&files[1], "实际"), "300014");
         for file in files {
-            let form = upload(&who, &path, file).send().ok().hides("和台账不一样").form_ending("/account/new");
+            let form = upload(&who, &path, file).send().ok().omits("ledger-row-books").form_ending("/account/new");
             assert_eq!(
                 ["amount-2", "voucher-2", "amount-3", "quantity-4"].map(|name| form.value(name).unwrap()),
                 ["29,999.50", "007", "14", "20方"]

@@ -162,7 +162,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         let homes: Vec<HouseholdId> = folk.iter().map(|(home, _)| *home).collect();
         let ((who, number), anybody) = (crate::meeting::topic(town), town.visitor());
         let supervision = town.staff(StaffRole::Supervision, town.village);
-        anybody.get(&format!("/m/{number}")).ok().hides("一事一议筹资筹劳");
+        anybody.get(&format!("/m/{number}")).ok().omits("levy-title");
         who.get(&format!("/m/{number}")).ok().choose("levy-title").ok().says("农业法第73条").says("还没有确认");
         plan(&who, &number, "15").send().is(422).says("还没有确认筹资筹劳的上限");
         confirm_caps(town);
@@ -179,15 +179,15 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         form_of(who.get(&home(2)), "marks").set(&format!("code-{}", folk[2].1), "a").send().is(303);
         keep(&who, &levy, "post").send().is(303);
         let public = anybody.get(&levy).ok().says("9人，每人15元，共135元").says("2个劳力").says("44,135元");
-        public.says("人数少，不公布").says("现在不用交").hides("葛长").hides("西巷3号");
+        public.says("人数少，不公布").says("现在不用交").hides("葛长").omits("roll-label-hint");
         anybody.get(&format!("/m/{number}/body")).ok().says("要各户出钱或出工");
         let other = town.public_matter(town.hamlet, "村口装路灯");
         plan(&who, &other, "5.01").send().is(422).says("每人最多还能筹5元");
 
         // Signatures, an objection and two requests.
         let (first, second, mine) = (town.resident(folk[0].1), town.resident(folk[3].1), format!("/mine{levy}"));
-        first.get(&mine).ok().says("填几个工").hides("填几元");
-        second.get(&mine).ok().says("填几元").hides("填几个工");
+        first.get(&mine).ok().says("填几个工").omits("levy-less-hint-money");
+        second.get(&mine).ok().says("填几元").omits("levy-less-hint-days");
         form_of(first.get(&mine), "sign").set("opinion", "agree").send().is(303).follow().says("本户在网上签的");
         typed(&who, &levy, &homes[1..6], "2026-04-11").is(422).says("不能早于");
         typed(&who, &levy, &homes[1..6], "2026-04-12").is(303).follow().says("同意5").says("网上签的：1户");
@@ -200,7 +200,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
             .follow()
             .says("折45元");
         let too_large = form_of(second.get(&mine), "relief").set("kind", "money").set("amount", "16");
-        too_large.send().is(422).says("最多15元").shows("refusal-levy-relief-money-over").hides("捐款");
+        too_large.send().is(422).says("最多15元").shows("refusal-levy-relief-money-over").omits("purse-gifts");
         form_of(second.get(&mine), "relief").set("kind", "money").set("amount", "5").send().is(303);
         form_of(who.get(&home(1)), "relief").set("kind", "instead").set("amount", "2").send().is(422).says("不能强迫");
 
@@ -214,7 +214,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         let stale = form_of(first.get(&mine), "sign");
         count(&who, &meeting, [9, 1, 0]).send().is(303);
         stale.set("opinion", "disagree").send().is(422).says("已经表决了");
-        first.get(&mine).ok().says("会上已经表决").hides("代表我家签字");
+        first.get(&mine).ok().says("会上已经表决").omits("levy-sign-send");
         town.staff(StaffRole::Supervision, town.village)
             .get(&levy)
             .choose("levy-signature-check")
@@ -228,7 +228,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         answer.set("answer", "有困难可以申请减免。").set("outcome", "stays").send().is(303);
         waiting().says("签字同意的不够，要有7户");
         typed(&who, &levy, &homes[6..7], "2026-04-19").is(303);
-        keep(&who, &levy, "adopt").send().is(303).follow().hides("户数够了").hides("7户");
+        keep(&who, &levy, "adopt").send().is(303).follow().omits("levy-step-agreed-enough").hides("7户");
         for n in [0, 3] {
             let forms = who.get(&home(n)).ok().forms();
             let form = forms.into_iter().find(|form| form.buttons().contains(&("verdict", "granted"))).unwrap();
@@ -280,7 +280,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         receipt(4, "15", "0014", 170).is(303);
         form_of(who.get(&home(1)), "labour").set("amount", "2").set("task", "抬石头").send().is(303);
         assert_eq!(book.free(town, earmark), yuan("0"));
-        who.get(&format!("{levy}/keep")).says("还有4条").hides("结束筹集");
+        who.get(&format!("{levy}/keep")).says("还有4条").omits("levy-close-send");
         who.force(&format!("{levy}/keep"), &[("step", "close")]).is(422).says("还有4条");
         let checks = format!("{levy}/checks");
         for _ in 0..4 {
@@ -317,7 +317,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         assert_eq!((totals.levied, totals.paid), (yuan("175"), yuan("55")));
         assert_eq!((totals.days_levied.to_string(), totals.days_done.to_string()), ("3".to_owned(), "2".to_owned()));
         second.get(&mine).ok().says("应出 10元").says("收据0013").says("不是收据").hides("0012");
-        who.get(&format!("{levy}/households")).ok().hides("15元").hides("免：");
+        who.get(&format!("{levy}/households")).ok().hides("15元").omits("levy-own-exemption");
         for page in [levy.clone(), format!("{levy}/sheet"), book.path()] {
             anybody.get(&page).ok().hides("西巷1号").hides("葛长").hides("0012");
         }
@@ -339,10 +339,14 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         let state = load().state;
         set_state(ResolutionState::Void);
         for page in [anybody.get(&levy), anybody.get(&format!("{levy}/sheet")), second.get(&mine), who.get(&home(5))] {
-            page.ok().says("不能再收").hides("筹集中</span>").hides("正式收据，再记").hides("还差");
+            page.ok()
+                .says("不能再收")
+                .omits_label("levy-state-collecting")
+                .omits("levy-money-text")
+                .omits("levy-own-open");
         }
         for list in ["/levies", "/mine/levies"] {
-            second.get(list).ok().says("已失效").hides("筹集中");
+            second.get(list).ok().says("已失效").omits("levy-state-collecting");
         }
         set_state(state);
 
@@ -408,7 +412,7 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         anybody.get(&format!("/claims/{}", claim.id)).ok().says("重算后暂定17.60元");
         committee(town).get(&format!("/levies/{own}")).says("剩下的11元").says("依据的决议：");
         assert_eq!((gaps(), book.free(town, earmark)), (Vec::new(), yuan("0")));
-        first.get(&mine).ok().says("已退还 9元").hides("还差");
+        first.get(&mine).ok().says("已退还 9元").omits("levy-own-open");
         assert_eq!(town.read(move |tx| levy::sum_by_project(tx, works)).paid, yuan("44"), "a rest earns no award");
         assert_eq!(town.verify().problems, []);
     });
@@ -458,7 +462,7 @@ fn signatures_from_a_photo_count_once_and_not_for_an_amended_plan() {
         helper.get(&rows).ok().says("西巷3号");
         put_state(LevyState::Adopted);
         for path in [&rows, &ask] {
-            helper.get(path).ok().shows("levy-signing-over").hides("西巷3号").hides("西巷5号");
+            helper.get(path).ok().shows("levy-signing-over").omits("roll-label-hint").hides("西巷5号");
         }
         put_state(LevyState::Posted);
 
@@ -471,7 +475,7 @@ fn signatures_from_a_photo_count_once_and_not_for_an_amended_plan() {
             .ok()
             .says("同意3，不同意1，别的意见1")
             .says("只算一次： 西巷1号")
-            .hides("请去问一问");
+            .omits("levy-pile-differs");
         let confirm = page.form_ending("/confirm");
         confirm.clone().set("day", "2026-04-13").send().is(422).says("不能晚于");
         confirm.send().is(303).follow().ok().says("已登记4个");

@@ -121,6 +121,6 @@ fn the_search_knows_the_same_words_and_widens_up_to_the_township() {
         search("淹").says("西巷雨天积水").omits("error-missing-title");
         search("厕所").says("广场公厕维修").says("柳塆没有找到，下面是在竹溪村找到的");
         search("栏杆").says("小桥护栏更换").says("下面是在官桥镇找到的");
-        search("戏台").says("没有找到“戏台”").hides("下面是在");
+        search("戏台").says("没有找到“戏台”").omits("search-widened");
     });
 }

@@ -110,7 +110,7 @@ fn a_tap_without_script_keeps_words_and_photo_and_the_point_stays_private_until_
     on_both(|town| {
         surveyed(town);
         let (anybody, who) = (town.visitor(), committee(town));
-        filled(&anybody, "", "").press("map_go", "open").is(422).shows("map-pick-tap").hides("要改");
+        filled(&anybody, "", "").press("map_go", "open").is(422).shows("map-pick-tap").omits("need-bad");
         let form = opened(filled(&anybody, "护栏断了", "塘边").tick("show_media", "1").upload(
             "photo",
             "a.jpg",

@@ -64,7 +64,7 @@ fn an_answer_is_tried_for_a_day_and_then_waits_for_a_person() {
         let pauses = outage(town);
         assert!(pauses[..12].windows(2).all(|two| two[0] < two[1]), "{pauses:?}");
         assert_eq!(pauses.iter().sum::<i64>() / 3600, 24, "{pauses:?}");
-        page().says("答复：1条").says("out of order").hides(PHONE).hides("明天换").hides("还没发出去");
+        page().says("答复：1条").says("out of order").hides(PHONE).hides("明天换").omits("operator-messages-delayed");
         assert_eq!(to_deliver(), 1);
         assert!(!town.tables_with(PHONE).contains(&"job.payload".to_owned()));
         town.at("2026-05-13 9:00");

@@ -296,7 +296,7 @@ fn the_minutes_hold_what_was_said_observers_dissent_and_signed_papers_and_only_k
             keeper.get(&format!("{meeting}/minutes")).ok().says("村民委员会组织法第三十二条").shows("minutes-quorum");
         let minutes =
             minutes.says("镇政府王干事").says("会上说的话 1. 下回早点通知").says("大家说： 1. 管子要埋深一点");
-        minutes.says("自己要求记名的：杜老三").says("签了名的会议记录，照片1张").hides("手写");
+        minutes.says("自己要求记名的：杜老三").says("签了名的会议记录，照片1张").omits("minutes-heard");
 
         let visitor = town.visitor();
         visitor.get(&meeting).ok().says("管子要埋深一点").says("下回早点通知").hides("杜老三").hides("王干事");

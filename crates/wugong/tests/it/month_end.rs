@@ -267,7 +267,7 @@ fn three_overlapping_exports_are_matched_and_a_payment_in_transit_clears_next_mo
         }
         let name = page.shows("month-all-matched").open("/month-ends/{id}/tills/{till}/name").form_ending("/name");
         assert_eq!((name.value("name"), name.value("kind")), (Some("水泵的电费"), Some("not_paid_out")));
-        name.send().follow().says("−1,540").hides("未查明");
+        name.send().follow().says("−1,540").omits("month-gap");
 
         // Cash that is drawn after the comparison keeps the month open until the bank has it and the box is counted.
         let close = reporter.get(&month).form_ending("/close");

@@ -223,9 +223,9 @@ fn seals_are_tabs_help_opens_beside_a_page_and_a_newcomer_reads_what_the_site_is
             .says("会上定的：")
             .choose("stage-evaluate")
             .ok()
-            .hides("会上定的：");
+            .omits("matter-outcome-decided");
         visitor.get("/p/429990101201").ok();
-        visitor.get(&matter.path).ok().hides("不登录也能看");
+        visitor.get(&matter.path).ok().omits("place-intro");
         clerk
             .get("/work")
             .ok()

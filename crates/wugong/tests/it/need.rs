@@ -272,7 +272,7 @@ fn a_voice_note_is_enough_and_is_not_lost_when_something_else_is_wrong() {
             [(&b"<html>no sound</html>"[..], "这不是录音"), (&b"RIFF\x10\0\0\0WAVEfmt "[..], "这段录音坏了")]
         {
             let page = form.clone().set("where", "塘边").upload("say", "a.wav", "audio/wav", bytes).send().is(422);
-            page.clone().says(said).hides("请写一下是什么事");
+            page.clone().says(said).omits("refusal-need-nothing-said");
         }
         // A name for a file that is not there does no harm.
         let page = form.set("where", "塘边").forge("kept", &"ab".repeat(32)).send().is(422);
@@ -399,7 +399,7 @@ fn what_nobody_has_looked_at_can_be_taken_back_with_everything_in_it() {
         assert!(town.db.read_blocking(town.county, move |tx| store::files::get(tx, audio)).is_err());
         let given = town.read(move |tx| store::people::consent::list_by_need(tx, need.id));
         assert!(given.iter().all(|c| c.withdrawn.is_some()) && !given.is_empty());
-        visitor.get(&format!("/s/{}", code.to_digit_string())).ok().says("已撤回").hides("确认撤回");
+        visitor.get(&format!("/s/{}", code.to_digit_string())).ok().says("已撤回").omits("need-withdraw-sure");
         assert!(town.verify().problems.is_empty());
     });
 }
@@ -430,7 +430,7 @@ fn where_no_rule_asks_for_an_answer_there_is_no_clock() {
         visitor.get(HERE).ok().hides("日前答复");
         let sent = filled(&visitor, "沟堵了", "西巷口").send();
         assert_eq!(row(town, code_of(&sent)).due, None);
-        sent.follow().ok().hides("还有");
+        sent.follow().ok().omits("days-left");
     });
 }
 

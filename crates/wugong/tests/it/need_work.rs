@@ -155,7 +155,7 @@ fn from_a_helpers_slip_to_an_answer_that_reaches_everybody_who_raised_it() {
         discuss.set("reply", "四月底前清沟，五月开会商量换大管。").send().is(303).follow().ok().says("已答复");
         for code in [first, second] {
             let slip = visitor.get(&format!("/s/{}", code.to_digit_string())).ok();
-            slip.says("已答复").says("四月底前清沟").hides("我们来办").hides("已超");
+            slip.says("已答复").says("四月底前清沟").omits("need-outcome-do").omits("days-over");
         }
         // On the phone as a message, with the answer in it.
         let messages = town.messages();
@@ -281,7 +281,7 @@ fn what_goes_to_mediation_or_the_legal_channel_is_never_public() {
             let form = page.form_ending("/answer");
             assert!(!form.asks().contains(&"adoption"), "nothing public is asked of it");
             form.set("reply", "调解员周五上门。").send().is(303);
-            visitor.get(&format!("/s/{}", code.to_digit_string())).ok().says("调解员周五上门").hides("公开的事项");
+            visitor.get(&format!("/s/{}", code.to_digit_string())).ok().says("调解员周五上门").omits("need-matter");
             // The list that is carried round says nothing of it.
             let paper = committee.get("/needs/answers/print").ok().says("钱多多").says("当面说，不写在纸上");
             paper.clone().hides("调解员").hides("檐沟");

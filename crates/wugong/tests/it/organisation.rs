@@ -84,7 +84,7 @@ fn an_organisation_goes_along_its_life_and_says_since_when() {
         form.clone().tick("branch", "1").send().is(422).shows("refusal-organisation-branch");
         form.clone().forge("at", "429990101202").send().is(403);
         let page = form.send().is(303).location().to_owned();
-        let keep = committee.get(&format!("{page}/keep")).ok().hides("开始运行");
+        let keep = committee.get(&format!("{page}/keep")).ok().omits("organisation-to-running");
         keep.form_ending("/move").forge("state", "running").send().is(422).shows("refusal-organisation-out-of-order");
         move_on(&committee, &page, "established", "2026-04-13").is(422).says("还没到");
         move_on(&committee, &page, "established", "2026-04-12").is(303);
@@ -127,7 +127,7 @@ fn what_an_organisation_does_is_told_in_numbers_and_served_matters_lead_on() {
             .says("学看图纸")
             .says("来了14人，2个组织");
         page.click("柳塆巷子排水").ok().says(&number);
-        page.hides("补记");
+        page.omits("activity-keep");
         let keep = committee.get(&branch).open("/organisations/{id}?list=activities").open("/activities/{id}").ok();
         keep.form_ending("/strike").send().is(422);
         town.at("2026-04-20 20:00");

@@ -37,7 +37,7 @@ pub fn eighteen_branches(town: &Town) -> (OrganisationId, Vec<OrganisationId>) {
     let rows: Vec<_> = (1..=18).map(|n| format!("{n},第{n}分会,官桥镇,县知联会,2025年3月1日")).collect();
     let table = format!("序号,名称,乡镇,总会,成立时间\n{}", rows.join("\n"));
     confirm(&import(&county, "/organisations/import", &table).ok().says("新增18条")).is(303);
-    import(&county, "/organisations/import", &table).ok().hides("新增");
+    import(&county, "/organisations/import", &table).ok().omits("work-plan-import-new");
     (
         parent,
         town.read(move |tx| store::people::organisation::list_by_parent(tx, parent))
@@ -108,7 +108,7 @@ fn an_associations_talk_promises_only_for_itself_and_a_given_promise_can_be_hand
             .says("官桥镇商会约的")
             .says("井台会")
             .says("记录人 官桥镇商会");
-        let own = chamber.get("/work/organisation").ok().click("借一台抽水机").ok().hides("退回");
+        let own = chamber.get("/work/organisation").ok().click("借一台抽水机").ok().omits("promise-hand-back-send");
         staff.get(&own.path).is(403);
         town.visitor().get(&format!("/organisations/{id}")).ok().says("井台会").says("借一台抽水机");
         assert!(staff.get("/talks/new").html().contains(r#"<option value="官桥镇商会">"#));
@@ -354,7 +354,7 @@ fn a_register_may_use_the_everyday_names_of_kinds() {
                 .ok()
                 .shows("organisation-kind-intellectuals")
                 .omits("table-doubt-asked")
-                .hides("已经去掉"),
+                .omits("table-unread"),
         )
         .is(303);
     });

@@ -41,14 +41,14 @@ fn a_county_without_clocks_gets_a_proposal_that_counts_once_adopted() {
         let page = town.staff(StaffRole::County, town.root).get("/rules/demo-county").ok();
         page.form_ending("/end").set("reason", "不用了").send().is(303);
         town.at("2027-02-03 9:00");
-        town.staff(StaffRole::Committee, town.village).get("/work").ok().hides("建议的时限");
+        town.staff(StaffRole::Committee, town.village).get("/work").ok().omits("overlay-lacking-go");
         let officer = town.staff(StaffRole::County, town.root);
         let form = officer.get("/work").ok().open("/overlays/clocks").ok().form(CLOCKS);
         form.send().ok().says("5个工作日").shows("overlay-unsaved");
         assert_eq!(due(town), None);
         adopt(&form).shows("overlay-trial");
         assert_eq!(due(town).unwrap(), "2027-02-17", "4 February, then Sunday 14 February and three more days");
-        officer.get("/work").ok().hides("建议的时限");
+        officer.get("/work").ok().omits("overlay-lacking-go");
     });
 }
 

@@ -37,7 +37,7 @@ fn read_village_row(who: &Visitor, path: &str) -> BTreeMap<String, String> {
 fn a_figure_equals_its_list_before_and_after_the_worker_has_counted() {
     on_both(|town| {
         let anybody = town.visitor();
-        anybody.get(COUNTY).ok().shows("board-first").omits("board-delays").hides("上年");
+        anybody.get(COUNTY).ok().shows("board-first").omits("board-delays").omits("board-last-year");
 
         for n in 1..=3 {
             town.public_matter(town.village_2, &format!("梨园第{n}件"));
@@ -134,7 +134,7 @@ fn delays_go_by_kind_and_only_staff_learn_which_village_is_late() {
         assert_eq!(read_figure(&anybody, TOWNSHIP, "overdue_steps"), Some(1));
         let list = anybody.get(TOWNSHIP).says("1件超期").open("/p/{code}/matters").ok().says("1件超期");
         check_figures(&anybody, &list);
-        anybody.get(&format!("{TOWNSHIP}?view=places")).ok().hides("超期").hides("过期");
+        anybody.get(&format!("{TOWNSHIP}?view=places")).ok().omits("work-tab-over").hides("过期");
 
         let file = format!("{TOWNSHIP}?as=csv");
         let township = town.staff(StaffRole::Township, town.township);
@@ -157,8 +157,12 @@ fn a_figure_of_private_needs_opens_its_list_for_staff_alone() {
 
         for outsider in [town.visitor(), town.staff(StaffRole::Committee, town.village_2)] {
             assert_eq!(read_figure(&outsider, VILLAGE, "late_private_duties"), None);
-            let definition =
-                outsider.get(VILLAGE).says("少于5件").hides("最久的").choose("annual-figure-late_private_duties").ok();
+            let definition = outsider
+                .get(VILLAGE)
+                .says("少于5件")
+                .omits("board-longest-delay")
+                .choose("annual-figure-late_private_duties")
+                .ok();
             assert!(!definition.says("统计口径").says("少于5件").html().contains("data-row"));
         }
 

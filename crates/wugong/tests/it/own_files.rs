@@ -43,13 +43,17 @@ fn shares_come_by_member_under_merged_headings_and_on_several_sheets() {
 
         let twice = form("股权证号,姓名,股数\nB7,禾立秋,7\nB7,禾小满,6\nB7,禾小满,6").send();
         answer_questions(twice, &["add", "skip"]).ok().says("13股");
-        form("股权证号,姓名,关系,股数\nB7,禾立秋,户主,7\n,谷雨生,户主,5").send().is(422).says("第3行").hides("加起来");
+        form("股权证号,姓名,关系,股数\nB7,禾立秋,户主,7\n,谷雨生,户主,5")
+            .send()
+            .is(422)
+            .says("第3行")
+            .omits("table-answer-add-up");
 
         let merged = form("股权证号,户主,股份,,\n,,基本股,土地股,小计\nB7,禾立秋,4,9,13").send();
         answer_questions(merged.says("股份土地股"), &["4"]).ok().says("13股").says("按“股份（小计）”这一列算");
 
         let kinds = form("股权证号,户主,股数,土地股\nB7,禾立秋,4,9.5\nB8,谷雨生,6,/\n合计,,10,9.5").send();
-        answer_questions(kinds, &["sum"]).ok().says("13.5股").says("6股").hides("已经去掉");
+        answer_questions(kinds, &["sum"]).ok().says("13.5股").says("6股").omits("table-unread");
         let unnamed = form("股权证号,户主,基本股,农龄股\nB7,禾立秋,4,9").send().is(422).form_ending("/import");
         answer_questions(unnamed.set("ask-column-2", "股数").send(), &["sum"]).ok().says("13股");
 
@@ -57,7 +61,7 @@ fn shares_come_by_member_under_merged_headings_and_on_several_sheets() {
         let chosen = with_members
             .is(422)
             .shows("shares-shares")
-            .hides("两列")
+            .omits("row-error-column-twice")
             .form_ending("/import")
             .set("ask-column-3", "股数");
         answer_questions(chosen.send(), &["add"]).ok().says("禾立秋，13股");
@@ -81,7 +85,7 @@ fn a_households_total_and_a_repeated_sheet_count_once() {
         let form = |table| crate::sharing::import_form(town, cash, table);
 
         let repeated = "股权证号,户主,成员姓名,股数,户合计股数\nB7,禾立秋,禾立秋,7,13\nB7,禾立秋,禾小满,6,13";
-        let asked = answer_questions(form(repeated).send().hides("加起来"), &["4"]);
+        let asked = answer_questions(form(repeated).send().omits("table-answer-add-up"), &["4"]);
         answer_questions(asked.shows("table-answer-once"), &["once", "4"]).ok().says("禾立秋，13股");
 
         let mut book = rust_xlsxwriter::Workbook::new();
@@ -136,8 +140,8 @@ fn staff_come_with_a_village_in_its_first_row_and_several_names_in_a_cell() {
         answer_questions(without_column, &["above", "skip"]).ok().says("竹溪村 葛秋分").says("梨园村 葛寒露");
         send("姓名,职务\n葛霜降,会计").is(422).shows("table-doubt-place");
 
-        let mixed =
-            send("乡镇,村,姓名,职务\n官桥镇,竹溪村,任兰,会计\n官桥镇,,孟霞,副镇长\n,,潘丽琴,会计").hides("和上面一样");
+        let mixed = send("乡镇,村,姓名,职务\n官桥镇,竹溪村,任兰,会计\n官桥镇,,孟霞,副镇长\n,,潘丽琴,会计")
+            .omits("table-answer-place-above");
         answer_questions(mixed, &["skip", "429990101202"]).ok().says("梨园村 潘丽琴").hides("竹溪村 潘丽琴");
     });
 }
@@ -213,8 +217,8 @@ fn a_host_corrects_guessed_types_and_jumps_and_a_second_reader_clears_a_question
             .is(303)
             .follow()
             .hides("题型为自动推测")
-            .hides("看不懂")
-            .hides("无法识别")
+            .omits("members-line")
+            .omits("row-error-kind")
             .shows("survey-kind-number");
 
         let survey = page.path.trim_end_matches("/keep");
@@ -254,7 +258,7 @@ fn no_total_ditto_or_unseen_remark_changes_who_gets_how_much() {
             answer_questions(asked, &["add", "skip"]).ok().says("禾立秋，13股").says("谷雨生，5股");
         }
         send("B7,禾立秋,禾立秋,7\n,集体股,,99").ok().says("禾立秋，7股").says("集体股，不发放分红（1）");
-        send("B7,禾立秋,禾立秋,7\n,,集体股,99").is(422).says("第3行").hides("加起来");
+        send("B7,禾立秋,禾立秋,7\n,,集体股,99").is(422).says("第3行").omits("table-answer-add-up");
 
         let asked = send("B7,禾立秋,禾小满,6\n,,禾立秋,7,去世");
         answer_questions(asked, &["add", "skip"]).is(422).shows("table-ask-next-holder");

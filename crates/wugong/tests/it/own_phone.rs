@@ -307,7 +307,7 @@ fn it_takes_the_tick_a_village_post_and_a_county_without_an_idle_time() {
 
         let strict = site::build_router(town.app_with(|setup| setup.staff_access.idle_minutes = Some(20)));
         let [new, older] = [(); 2].map(|()| Visitor::new(strict.clone(), town.runtime.clone(), HOST));
-        new.get("/sign-in?by=staff").ok().hides("保持登录");
+        new.get("/sign-in?by=staff").ok().omits("own-phone-tick");
         let signed = fill_sign_in(&new, &clerk).smuggle("own_phone", "1").send().is(303);
         assert!(!signed.header("set-cookie").unwrap().contains("Max-Age"));
         older.set_cookie(web::SESSION_COOKIE, &phone.cookie(web::SESSION_COOKIE).unwrap());

@@ -53,12 +53,12 @@ fn a_community_has_its_own_terms_and_law_and_typed_text_stays() {
             .shows("body-residents_assembly")
             .omits("body-villagers_assembly")
             .omits("body-group_meeting");
-        rules.says("居委会都要及时公布").shows("rules-borrowed").hides("村务").hides("涉及村民利益");
+        rules.says("居委会都要及时公布").shows("rules-borrowed").omits("disclosure-general").hides("涉及村民利益");
         clerk
             .get("/rules?at=429990000000")
             .shows("body-villagers_assembly")
             .shows("body-residents_assembly")
-            .hides("出自农村的法律");
+            .omits("rules-borrowed");
         clerk.get("/rules?at=429990101201").shows("body-group_meeting").omits("body-residents_assembly");
         clerk.get("/disclosures?at=429990101201").says("村务公开").says("村民委员会组织法第三十五条");
     });

@@ -233,7 +233,7 @@ impl Page {
         assert!(contains_substring(&text, words), "{} does not say {words}:\n{text}", self.shown());
         self
     }
-    /// Expects these words nowhere, not even in the source.
+    /// Expects a value that the story typed nowhere, not even in the source. For a message, see `omits`.
     #[track_caller]
     pub fn hides(self, words: &str) -> Self {
         let (text, html) = (self.text(), self.html());

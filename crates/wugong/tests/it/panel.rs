@@ -157,7 +157,7 @@ fn who_said_yes_is_drawn_by_a_number_that_everybody_saw() {
         // Or they say so themselves, and no entry says whose words it was.
         let drawn = people.iter().find(|one| one.get(&panel).ok().html().contains("号，抽中了")).unwrap();
         drawn.get(&panel).ok().form_ending("/leave").send().is(303);
-        drawn.get(&panel).ok().shows("panel-number-not-drawn").hides("取消报名</button>");
+        drawn.get(&panel).ok().shows("panel-number-not-drawn").omits_label("panel-leave");
         changed(2);
         assert_eq!(town.verify().problems, []);
 
@@ -187,7 +187,7 @@ fn lists_that_missed_the_day_of_the_draw_wait_for_new_days() {
             .send()
             .is(303);
 
-        who.get(&keep).ok().hides("请先在下面改期");
+        who.get(&keep).ok().omits("panel-lists-too-late");
         who.get("/work?kind=panel_list").hides("水沟评议小组");
     });
 }

@@ -39,7 +39,7 @@ fn a_helper_finds_an_elder_asks_once_and_acts_under_a_strip() {
         }
         let left = helper.get("/mine").form("/helper/leave").send().is(303);
         assert_eq!(left.location(), "/helper");
-        helper.get("/").ok().hides("您正在替");
+        helper.get("/").ok().omits("acting-for");
         // The next time it is enough to press.
         let again = helper.get(&action).ok().shows("helper-since");
         again.form(&action).set("errand", "speak").send().is(303);
@@ -66,7 +66,7 @@ fn the_elder_sees_who_helped_and_takes_it_back_with_the_next_page() {
         let page = withdraw(&form).is(303).follow().ok().says("已撤回").says("撤回");
         assert!(page.forms().iter().all(|f| f.action != "/mine/consent"));
         withdraw(&form).is(303);
-        helper.get("/mine").ok().hides("您正在替");
+        helper.get("/mine").ok().omits("acting-for");
         helper.get(&action).ok().says("行不行");
         // Nobody takes back what is not theirs.
         let home = town.household(town.hamlet, "西巷5号");
@@ -161,7 +161,7 @@ fn what_a_helper_did_is_the_persons_own_and_the_person_is_never_locked_out() {
         helper.get("/mine").ok().says("您正在替葛长山办事").hides("一下雨巷子就淹");
 
         // While the helper is still at it, the person's own sign-in sees it.
-        own.get("/mine").ok().says("一下雨巷子就淹").hides("您正在替");
+        own.get("/mine").ok().says("一下雨巷子就淹").omits("acting-for");
         let committee = town.staff(StaffRole::Committee, town.village);
         crate::need_work::promise_work(&committee, &row(town, code), "西巷积水", "西巷口雨天积水。", "月底前清沟。")
             .is(303);

@@ -123,7 +123,7 @@ fn a_roll_is_read_by_its_own_village_alone() {
         other.get(&format!("/roll/household/{home}")).is(404);
         other.get(&format!("/roll/person/{who}")).is(404);
         let watch = town.staff(StaffRole::Supervision, town.village);
-        list(&watch).ok().says("西巷3号").omits("roll-add-household").hides("导入户册");
+        list(&watch).ok().says("西巷3号").omits("roll-add-household").omits("roll-import");
         let page = watch.get(&format!("/roll/household/{home}")).ok().says("葛长山").omits("roll-add-person");
         assert!(page.forms().iter().all(|f| !f.action.starts_with("/roll")));
         watch.get(&format!("/roll/person/{who}")).ok().hides("登录卡");
@@ -409,7 +409,7 @@ fn who_registered_alone_is_confirmed_by_the_committee_and_told() {
         form.press("do", "yes").is(303);
         assert!(town.messages().iter().any(|m| m.text.contains("村委会认了您")));
         // Who waited is signed in already, and known from now on without signing in anew.
-        own.get("/mine").ok().hides("还没有核实您").says("官桥镇竹溪村柳塆");
+        own.get("/mine").ok().omits("mine-waiting").says("官桥镇竹溪村柳塆");
         own.get("/mine/data").ok().says("西巷3号").omits("data-account-name");
         assert!(town.verify().problems.is_empty());
     });
@@ -451,7 +451,7 @@ fn a_name_asked_for_is_corrected_or_left() {
         own.get("/mine/data").ok().says("葛长山").hides("葛长川");
         ask("葛长河");
         visitor.get(&waiting).form("/roll/waiting/name").press("do", "yes").is(303).follow().says("已保存");
-        own.get("/mine/data").ok().says("葛长河").hides("正在核对");
+        own.get("/mine/data").ok().says("葛长河").omits("data-asked");
         assert!(town.verify().problems.is_empty());
     });
 }

@@ -383,7 +383,8 @@ fn the_parts_of_the_demo_are_tried_with_one_press_and_are_not_there_elsewhere() 
         let staff = law::create_staff_account(town.id(), "demo-committee", "王芳", town.village, town.today()).unwrap();
         town.appoint(town.account(staff, &[]), StaffRole::Committee, town.village);
         let visitor = town.visitor();
-        let page = visitor.get("/demo").ok().shows("demo-elder-title").says("葛长山").says("村委会").hides("审计");
+        let page =
+            visitor.get("/demo").ok().shows("demo-elder-title").says("葛长山").says("村委会").omits("post-auditor");
         page.form("/demo").press("role", "demo-elder").is(303);
         assert_eq!(visitor.cookie("look").as_deref(), Some("elder"));
         visitor.get("/").ok().says("葛长山");
@@ -401,7 +402,7 @@ fn the_parts_of_the_demo_are_tried_with_one_press_and_are_not_there_elsewhere() 
 fn in_a_demo_days_are_let_pass_and_every_page_says_at_which_day_it_stands() {
     on_both(|town| {
         let anybody = town.visitor();
-        anybody.get("/").ok().hides("这里今天是");
+        anybody.get("/").ok().omits("demo-strip-day");
         let form = |visitor: &Visitor| visitor.get("/demo").ok().form("/demo/days");
         let once = form(&anybody);
         assert_eq!(once.clone().press("days", "5").is(303).location(), "/demo");

@@ -68,7 +68,7 @@ fn a_county_gives_posts_all_the_way_down_and_the_newcomer_gets_in_by_a_link() {
         let own = set_password(town, &second);
         own.get("/mine").ok().says("王芳").says("竹溪村 村委会");
         own.get("/roll").is(303);
-        officer.get(VILLAGE).ok().hides("还没设密码");
+        officer.get(VILLAGE).ok().omits("standing-no-password");
         assert!(town.verify().problems.is_empty());
     });
 }

@@ -249,7 +249,7 @@ fn a_roll_in_other_spellings_keeps_its_hamlets_and_asks_about_its_names() {
 
         let asked = form(&clerk).set("table", "塆,户,姓名,成年\n柳灣,1号,陈丽云,是").set("extent", "whole").send();
 
-        asked.hides("本村没有").says("陳麗雲").shows("table-answer-other");
+        asked.omits("table-ask-hamlet").says("陳麗雲").shows("table-answer-other");
     });
 }
 

@@ -217,7 +217,7 @@ fn a_ballot_shows_without_its_choice_and_not_to_a_card_from_the_drawer() {
         assert!(!shown(&drawer, "holdings").contains(&PersonalDataKind::Ballot));
         own.get("/mine").ok().shows("duty-took-part");
         for path in ["/", "/mine"] {
-            drawer.get(path).ok().shows("work-kind-poll_vote").hides("参加过了");
+            drawer.get(path).ok().shows("work-kind-poll_vote").omits("duty-took-part");
         }
     });
 }

@@ -127,7 +127,11 @@ fn a_photographed_sign_in_page_is_settled_compared_with_the_roll_and_counts_once
         // Two photos of one page wait side by side.
         let close = keeper.get(&roll).ok().form_ending("/close");
         send(&keeper, &pile, &pages[1].photo(&signed(&[0]), 3)).is(303);
-        let both = send(&keeper, &pile, &pages[1].photo(&signed(&[0, 3]), 4)).is(303).follow().ok().hides("还缺");
+        let both = send(&keeper, &pile, &pages[1].photo(&signed(&[0, 3]), 4))
+            .is(303)
+            .follow()
+            .ok()
+            .omits("pile-pages-missing");
         assert_eq!(both.links("第2页").len(), 2);
         both.click("第2页").ok().says("这几行不一样： 西巷34号").hides("西巷31号：");
         keeper.get(&roll).ok().says("到了7户");
@@ -226,7 +230,7 @@ fn photos_of_secret_ballots_are_a_second_count_and_leave_only_sums() {
         let before = traces();
         let crossed = SimulatedHandwriting::default().with_handwriting_seed(4).mark_answer(0, 0, PenMarkKind::Cross);
         for (filled, seed) in [ballot(&[0], 1), ballot(&[0], 2), ballot(&[1], 3), crossed].iter().zip(1..) {
-            send(&keeper, &pile, &paper.photo(filled, seed)).is(303).follow().ok().hides("拍了两次");
+            send(&keeper, &pile, &paper.photo(filled, seed)).is(303).follow().ok().omits("pile-twin");
         }
         let twice = send(&keeper, &pile, &paper.photo(&ballot(&[1], 3), 9)).is(303).follow().ok().says("拍了两次");
         assert_eq!(traces(), before, "a photo leaves neither a form's row nor an entry");
@@ -242,7 +246,12 @@ fn photos_of_secret_ballots_are_a_second_count_and_leave_only_sums() {
         assert!(lie.is_sorted(), "the rows do not lie in the order in which they came");
 
         let twin = twice.form_ending("/settle").buttons()[0].1.to_owned();
-        let asked = press(&twice, "remove", &twin).says("拍了4张").click("识别不清").ok().says("不像勾").hides("赞成");
+        let asked = press(&twice, "remove", &twin)
+            .says("拍了4张")
+            .click("识别不清")
+            .ok()
+            .says("不像勾")
+            .omits("count-in-favour");
         let ready = press(&asked, "mark", "empty").says("人工计票结果尚未录入");
         let count = count_form(&keeper, &meeting, ["3", "1", "0"]).set("invalid", "1");
         count.tick("on_paper_ballots", "1").send().is(303);
@@ -254,7 +263,7 @@ fn photos_of_secret_ballots_are_a_second_count_and_leave_only_sums() {
 
         let again = count_form(&keeper, &meeting, ["2", "1", "0"]).set("invalid", "1").set("reason", "一张数了两回");
         again.tick("on_paper_ballots", "1").send().is(303);
-        keeper.get(&pile).ok().says("两次计票结果一致").hides("不一致");
+        keeper.get(&pile).ok().says("两次计票结果一致").omits("poll-differing");
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -164,7 +164,7 @@ fn people_tick_what_comes_first_and_a_stranger_counts_again() {
         for one in &people[8..11] {
             vote(one, &poll, &[5]).is(303);
         }
-        town.visitor().get(&poll).ok().hides("选出");
+        town.visitor().get(&poll).ok().omits("poll-result-title");
         town.visitor().get(&format!("{poll}/ballots.pb")).is(404);
 
         // A sheet of paper instead: from then on a page takes no ballot of that household.
@@ -191,7 +191,7 @@ fn people_tick_what_comes_first_and_a_stranger_counts_again() {
         who.post(&format!("{poll}/close"), &hand).is(422).shows("refusal-poll-running");
         town.at("2026-05-01 9:00");
         let who = committee(town);
-        open_form.send().is(422).hides("可以改").says("已经截止了");
+        open_form.send().is(422).omits("poll-before").says("已经截止了");
         who.get(&format!("{poll}/keep")).ok().form_ending("/close").send().is(303);
         let shown = town.visitor().get(&poll).ok().shows("poll-stamp-in").says("东头路灯").says("塆会定了才算数");
         shown.says("户交了票").shows("poll-stamp-out");
@@ -214,7 +214,7 @@ fn equals_that_all_win_need_no_lot() {
     on_both(|town| {
         let number = town.public_matter(town.hamlet, "今年的钱先办哪几件");
         let poll = over(town, &committee(town), &number, "井盖，10000\n路灯，10000\n护栏，10000");
-        town.visitor().get(&poll).ok().says("选出3件").hides("有项目并列");
+        town.visitor().get(&poll).ok().says("选出3件").omits("poll-tied");
         let (code, said) = recount(town, &poll);
         assert_eq!(code, 0, "{said}");
     });
@@ -263,7 +263,7 @@ fn of_few_ballots_nothing_is_shown_or_kept_and_nobody_has_to_press_a_button() {
         town.at(&format!("{} 9:00", last.plus_days(15)));
         worker();
         assert_eq!(left(), 0);
-        town.visitor().get(&poll).ok().says("收到的票不足10张").hides("选出");
+        town.visitor().get(&poll).ok().says("收到的票不足10张").omits("poll-result-title");
         town.visitor().get(&format!("{poll}/result.json")).is(404);
         assert!(ids(town, "SELECT poll_id FROM poll_file WHERE county_id = $1").is_empty());
         assert_eq!(town.verify().problems, []);

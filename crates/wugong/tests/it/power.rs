@@ -126,12 +126,12 @@ fn a_residents_no_stands_until_she_or_the_township_lifts_it() {
 
         contest();
         committee(town).get(&path).offers_no("/ruling");
-        promise::judge(town, code, &path, "done").hides("本人还没有改口");
+        promise::judge(town, code, &path, "done").omits("promise-no-stands");
         assert!(list_tasks(&township(town), "promise_dispute").is_empty());
 
         contest();
         take_task(&township(town), "promise_dispute").form_ending("/ruling").press("is", "done").is(303);
-        town.visitor().get(&path).shows("promise-no-lifted").hides("本人还没有改口");
+        town.visitor().get(&path).shows("promise-no-lifted").omits("promise-no-stands");
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -303,7 +303,7 @@ fn counts_by_subject_include_private_answers_from_five_on() {
         let counts = || supervision(town).get(&format!("/heard?at={VILLAGE}&by=subject")).ok();
 
         (1..5).for_each(answer_one);
-        counts().hides("用水");
+        counts().omits("category-water");
         answer_one(5);
         counts().shows("category-water");
     });

@@ -256,7 +256,7 @@ fn a_large_project_waits_for_township_county_offers_and_contract() {
             publish(&who, &kept(&costing(&who, &passed.number, title, "49999.99").set("spot", title)))
         };
         let first = part("东巷路一段");
-        anybody.get(&first).ok().shows("procedure-plain").hides("更高一档");
+        anybody.get(&first).ok().shows("procedure-plain").omits("procedure-split");
         who.get(&format!("{first}/procedure")).ok().omits("appraisal-ask-larger");
         who.get(&page).ok().shows("appraisal-ask");
         part("东巷路二段");

@@ -99,7 +99,7 @@ fn a_project_grows_out_of_a_resolution_and_shows_three_ledgers_that_are_never_ad
         let page = edit.trim_end_matches("/edit").to_owned();
         town.visitor().get(&page).is(303);
         town.staff(StaffRole::Supervision, town.village_2).get(&page).is(404);
-        town.visitor().get(&format!("/m/{}", passed.number)).ok().hides("方案和预算公布了");
+        town.visitor().get(&format!("/m/{}", passed.number)).ok().omits("project-say-published");
         let kept =
             who.get(&edit).ok().shows("project-not-covered").says("要150,000元，还差75,000元").says("75,000元还在申请");
         assert_eq!(kept.form_ending("/edit").value("line-2-amount"), Some("30,000"));

@@ -111,10 +111,10 @@ fn the_holder_of_a_slip_is_asked_and_not_yet_puts_the_promise_back() {
     on_both(|town| {
         let (anybody, who) = (town.visitor(), committee(town));
         let (code, promise) = gravel(town, &anybody);
-        anybody.get(&format!("/s/{}", code.to_digit_string())).ok().says("期限：4月13日").hides("是不是好了");
+        anybody.get(&format!("/s/{}", code.to_digit_string())).ok().says("期限：4月13日").omits("promise-ask");
         done(&who, &promise).set("note", "").send().is(422).shows("refusal-promise-nothing-shown");
         let stale = done(&who, &promise);
-        done(&who, &promise).send().is(303).follow().ok().says("4月12日报告完成").hides("是不是好了");
+        done(&who, &promise).send().is(303).follow().ok().says("4月12日报告完成").omits("promise-ask");
         stale.send().is(422).shows("refusal-promise-not-open");
         judge(town, code, &promise, "not").shows("promise-disputed");
         anybody.get(LIST).ok().says("超期 1");
@@ -125,7 +125,7 @@ fn the_holder_of_a_slip_is_asked_and_not_yet_puts_the_promise_back() {
         judge(town, code, &promise, "done").shows("promise-state-confirmed").click("巷口的坑").ok().says("村民已确认");
         anybody.get(LIST).ok().says("完成 1").open("/promises?as=csv").ok().says(TITLE).hides(GRAVEL);
         town.at("2026-06-12 9:00");
-        anybody.get(&format!("/s/{}", code.to_digit_string())).ok().hides("还没好");
+        anybody.get(&format!("/s/{}", code.to_digit_string())).ok().omits("promise-verdict-not");
         verifies(town);
     });
 }
@@ -143,7 +143,7 @@ fn only_a_raiser_judges_and_the_verdict_names_nobody() {
             |who: &Visitor, path: String| who.post(&path, &[("csrf", &who.csrf()), ("form", &key), ("is", "done")]);
         for stranger in [&other, &committee(town)] {
             stranger.get(HOME).ok().omits("work-kind-promise_judge");
-            stranger.get(LIST).ok().hides("是不是好了");
+            stranger.get(LIST).ok().omits("promise-ask");
             forged(stranger, format!("{promise}/verdict")).is(403);
         }
         forged(&other, format!("/s/{}{promise}", raised(town, &other).to_digit_string())).is(404);
@@ -253,7 +253,7 @@ fn a_reminder_counts_once_a_day_and_leaves_only_a_number() {
         // Another sign-in in her name learns nothing, and counts nothing.
         card.get(LIST)
             .ok()
-            .hides("您催过了")
+            .omits("promise-reminded")
             .form_ending("/remind")
             .send()
             .is(303)
@@ -378,7 +378,7 @@ fn the_village_calls_its_task_done_and_the_office_that_set_it_is_asked() {
         who.get(&format!("{promise}/done")).ok().shows("task-evidence-first").omits("promise-note");
         let show = who.get(&format!("{promise}/done")).open("/tasks/{id}").ok().form_ending("/show");
         show.set("way", "part").set("evidence", &town.public_matter(town.hamlet, "装路灯")).send().is(303);
-        done(&who, &promise).send().is(303).follow().ok().hides("是不是好了");
+        done(&who, &promise).send().is(303).follow().ok().omits("promise-ask");
         county
             .get(&page)
             .ok()

@@ -76,7 +76,7 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
             town.resident(town.villager(town.village_2, town.household(town.village_2, "外村1号"), "石大山"));
         stranger.post(&format!("{page}/support"), &[("csrf", &stranger.csrf())]).is(403);
         pass_night(town);
-        anybody.get(&page).ok().says("至少5户").hides("户数够了");
+        anybody.get(&page).ok().says("至少5户").omits("proposal-backed-option");
         support(&people[9], &page);
         pass_night(town);
         people[9].get(&page).form_ending("/support").press("back", "1").is(303);
@@ -92,7 +92,7 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
             .is(303)
             .follow()
             .shows("option-is-proposed")
-            .hides("户支持");
+            .omits("proposal-count-option");
         let twin =
             staff.get(&options.path.replace("options", "prepare")).omits("option-withdraw").form_ending("/option");
         twin.set("option_title", "公开水塘承包款。").send().is(422).shows("refusal-option-proposal-title");
@@ -108,7 +108,13 @@ fn a_backed_proposal_becomes_an_option_that_the_committee_cannot_withdraw() {
             .send()
             .is(422)
             .shows("proposal-not-correctable");
-        anybody.get(&slip).ok().shows("proposal-show").hides("交给乡镇").says("已经列为方案").hides("还没答复您的主意");
+        anybody
+            .get(&slip)
+            .ok()
+            .shows("proposal-show")
+            .omits("proposal-pass")
+            .says("已经列为方案")
+            .omits("idea-slip-raised");
         let (_, variant) = shown(
             town,
             &proposal_form(&people[1], &page.replace("/ideas/", "?varies="), "每季度公开一次")
@@ -152,7 +158,7 @@ fn only_the_township_declines_and_the_author_appeals_once() {
         anybody.get(&slip).shows("statement-fault-person").form_ending("/appeal").send().is(303);
         township.get(&review.action).shows("refusal-proposal-level");
         review_form(&town.staff(StaffRole::County, town.root)).set("find", "person").send().is(303);
-        anybody.get(&slip).shows("proposal-declined").hides("再看一次");
+        anybody.get(&slip).shows("proposal-declined").omits("proposal-appeal");
         let forms = [(); 3].map(|()| form().set("title", "停发招待费"));
         assert_eq!(forms.map(|form| form.send().status.as_u16()), [303, 303, 422]);
         assert!(
@@ -213,7 +219,7 @@ fn a_checked_petition_obliges_the_committee_which_sees_only_the_number() {
         town.visitor().get(&page).says("应在");
         town.visitor().get(&format!("{}/notice", crate::meeting::address(&far))).says("2位村民联名");
         form.in_second_tab(town).send().is(303);
-        town.visitor().get(&page).shows("petition-called").hides("应在");
+        town.visitor().get(&page).shows("petition-called").omits("proposal-backed-petition");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -241,7 +247,7 @@ fn a_meeting_votes_on_the_proposers_own_words() {
             .follow()
             .says("贴出来。）。村委会估算最多花900元")
             .shows("proposal-motion-verbatim")
-            .hides("会议组织者写的")
+            .omits("proposal-motion-typed")
             .hides("谁出钱：村集体");
         crate::room::count_form(&staff, &meeting, ["6", "0", "0"]).send().is(303);
         town.visitor().get(&slip).says("先修排水沟");
@@ -382,7 +388,7 @@ fn an_answer_before_the_review_publishes_no_word_of_a_proposal() {
         anybody.get("/m/ZX-2026-001").ok().says("一条村民提议").hides("懒汉").hides("贴出来");
 
         review_form(&town.staff(StaffRole::Supervision, town.village)).set("find", "show").send().is(303);
-        anybody.get("/m/ZX-2026-001").ok().says("把懒汉的鸡赶走").hides("一条村民提议");
+        anybody.get("/m/ZX-2026-001").ok().says("把懒汉的鸡赶走").omits("proposal-list-first");
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -339,7 +339,7 @@ fn a_complaint_moves_no_public_answer_and_its_receipt_outlives_its_deletion_and_
         post(&last.replace("wugong/", "other/")).is(404);
         post(&last.replace(&format!("\n{size}"), "\n99\n")).is(403);
         post("old 01\n\n").is(400);
-        pair.get("/witness").hides("没有收");
+        pair.get("/witness").omits("witness-refused");
 
         pair.cheat_and_seal_again(&[
             "DELETE FROM entry_salt WHERE county_id = $1 AND entry_id IN (SELECT id FROM entry WHERE county_id = $1 AND noun = 'need')",
@@ -386,7 +386,7 @@ fn of_two_copies_one_is_cosigned_and_a_restored_one_goes_on_only_after_its_decla
         pair.get("/record").says("的备份恢复过").says("留底停了");
         pair.get(slip.trim_end_matches("/slip")).says("可能丢了");
         ends(pair.run(&["doctor"]), 1, "no day is being closed");
-        pair.get("/witness").hides("恢复");
+        pair.get("/witness").omits("witness-lost").omits("witness-gap");
 
         let county = installation::select_county(pair.app.db(), None).unwrap();
         assert_eq!(recover::resume_log(&pair.app, &county, None).unwrap(), Some(backup_on.plus_days(-1)));
@@ -396,7 +396,7 @@ fn of_two_copies_one_is_cosigned_and_a_restored_one_goes_on_only_after_its_decla
                 && resumed.days.last().unwrap().leaf.ends_with(&format!("restored {}\n", backup_on.plus_days(-1)))
         );
         pair.get("/witness").says("可能有丢失");
-        pair.get("/record").says("可能有丢失").hides("留底停了");
+        pair.get("/record").says("可能有丢失").omits("record-halted");
         pair.get(&lost).says("恢复备份时丢了");
         pair.get(&pair.scan(&kept)).says(HELD);
         ends(pair.check(&format!("https://{CITY}{lost}"), &["--proof", &proof]), 0, "The proof holds");

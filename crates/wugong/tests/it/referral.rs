@@ -156,7 +156,7 @@ fn an_office_answers_every_raiser_in_its_own_name_and_learns_no_name() {
         let page = page_of(&office, &first).is(303).follow().ok().says("坡上停水").hides(WORDS).hides("葛");
         reply(&page).set("adoption", "not_adopted").send().is(422).says("水泵换好了");
         let form = reply(&page).upload("photo", "pump.jpg", "image/jpeg", &crate::resolution::photo(5));
-        form.send().is(303).follow().ok().hides("地点：");
+        form.send().is(303).follow().ok().omits("referral-spot");
         form.send().is(303);
         for need in [&first, &second] {
             slip(town, need).says("水泵换好了").says("水管站答复了");
@@ -168,7 +168,7 @@ fn an_office_answers_every_raiser_in_its_own_name_and_learns_no_name() {
             .open("/m/{number}")
             .ok()
             .says("水管站答复2户")
-            .hides("村委会答复");
+            .omits("place-answer-due");
         let matter = first.matter;
         assert!(town.read(move |tx| tx.get(matter)).after.is_some());
     });
@@ -220,7 +220,7 @@ fn an_office_that_keeps_silent_is_seen_climbing() {
         assert_eq!(api(town, &number)["climbed_to"], "county");
         let county = town.staff(StaffRole::County, town.root);
         reply(&open(&county, &need).ok().hides("葛")).send().is(303);
-        slip(town, &need).says("县里答复了").hides("已经报到");
+        slip(town, &need).says("县里答复了").omits("referral-above");
         list(&county).hides("坡上停水");
     });
 }

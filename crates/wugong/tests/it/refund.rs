@@ -69,8 +69,8 @@ fn the_signers_read_what_a_spent_gift_costs_the_village_and_its_payment_settles_
 
         pay_refund(town, &written);
         let anybody = town.visitor();
-        anybody.get(written.location()).ok().says("资金来源 日常经费 9,000元").hides("退款以后");
-        anybody.get(&claim).ok().says("清算后是51,000元").says("多拨了6,000元").hides("按今天的数据，奖补为");
+        anybody.get(written.location()).ok().says("资金来源 日常经费 9,000元").omits("bill-refund-award");
+        anybody.get(&claim).ok().says("清算后是51,000元").says("多拨了6,000元").omits("claim-afresh");
         assert_eq!(list_tasks(&township, "award_return").len(), 1);
         assert_eq!(book.free(town, FundPurpose::Own), yuan("11000"));
         assert_eq!(town.verify().problems, []);
@@ -83,11 +83,11 @@ fn a_gift_that_is_partly_spent_goes_back_from_two_funds_and_its_giver_is_told() 
         let works = Works::plan(town);
         let giver = town.resident(crate::meeting::lane(town, 1)[0].1);
         let gift = give(town, &works.clerk, &works.path, "葛长1", "700");
-        works.clerk.get(&gift).ok().hides("日常经费");
+        works.clerk.get(&gift).ok().omits("purse-own");
         works.cash.pay(town, FundPurpose::Gifts(project_id(&works.path)), "550");
 
         let written = return_form(&works.clerk, &gift).send().is(303);
-        written.follow().says("捐款 450元，日常经费 250元").hides("退款以后");
+        written.follow().says("捐款 450元，日常经费 250元").omits("bill-refund-award");
         giver.get("/mine/gifts").ok().omits("sharing-object");
         assert_eq!(count_refund_notices(town), 0);
 
@@ -111,7 +111,7 @@ fn a_giver_reads_her_share_of_what_stopped_works_left_and_the_book_shows_only_th
         let rest = take_task(&works.clerk, "rest_return").form_ending("/rest");
         let shares: Vec<String> = rest.values("share").into_iter().map(str::to_owned).collect();
         let written = shares.iter().fold(rest, |form, share| form.tick("share", share)).send().is(303);
-        giver.get("/mine/gifts").ok().hides("已退还");
+        giver.get("/mine/gifts").ok().omits("book-returned");
 
         pay_refund(town, &written);
         giver.get("/mine/gifts").ok().says("已退还420元").choose("sharing-object").ok();
@@ -199,11 +199,11 @@ fn own_money_that_replaces_a_gift_covers_the_budget_and_the_award_is_only_recalc
         book.pay(town, FundPurpose::Gifts(project_id(&project)), "76500");
         pay_refund(town, &return_form(&clerk, &gift).send().is(303));
         for page in [format!("{project}/award"), project.clone()] {
-            town.visitor().get(&page).ok().shows("award-raised").says("已经有76,500元").hides("还需自筹");
+            town.visitor().get(&page).ok().shows("award-raised").says("已经有76,500元").omits("award-to-raise");
         }
 
         let page = town.visitor().get(&claim).ok().says("重算后暂定73,500元").says("按预算重算：73,500元");
-        page.hides("按预算重算：71,000元").hides("日清算").hides("清算后是");
+        page.omits("settlement-head-provisional").hides("日清算").omits("claim-head-settled");
         assert_eq!(town.verify().problems, []);
     });
 }

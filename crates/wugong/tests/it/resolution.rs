@@ -160,7 +160,7 @@ fn without_the_signed_paper_it_is_recorded_and_not_certified() {
         let who = committee(town);
         let path = resolve(&who, &passed);
         let anybody = town.visitor();
-        anybody.get(&path).ok().shows("resolution-state-recorded").hides("看得清名字");
+        anybody.get(&path).ok().shows("resolution-state-recorded").omits("certify-photo-hint");
 
         let form = || who.get(&format!("{path}/certify")).ok().form_ending("/certify");
         form().send().is(422).shows("scan-missing");
@@ -177,7 +177,7 @@ fn without_the_signed_paper_it_is_recorded_and_not_certified() {
         let pages =
             form().upload("photo", "1.jpg", "image/jpeg", &photo(1)).upload("photo", "2.jpg", "image/jpeg", &photo(2));
         pages.send().is(303);
-        anybody.get(&path).ok().shows("resolution-state-certified").hides("未核实原件").hides("/scan/");
+        anybody.get(&path).ok().shows("resolution-state-certified").omits("resolution-state-recorded").hides("/scan/");
         // The sheet bears names: those who keep meetings there see it, and nobody else.
         let seen = who.get(&path).ok().says("第2页").click("第2页").ok();
         assert_eq!(seen.header("content-type"), Some("image/jpeg"));
@@ -463,7 +463,7 @@ fn a_recount_that_flips_makes_it_void_and_the_sheet_must_be_corrected() {
         anybody.get(&posting).ok().says("作废").shows("posting-object-recount").hides("og:title");
         anybody.get("/postings").ok().shows("resolution-overturned");
         for path in [resolution.clone(), format!("/m/{}", passed.number), "/p/429990101201-H01".to_owned()] {
-            anybody.get(&path).ok().hides("有意见可以提").hides(&format!("{posting}/object"));
+            anybody.get(&path).ok().omits("work-kind-posting_object").hides(&format!("{posting}/object"));
         }
         who.get(&format!("{resolution}/certify"))
             .ok()
@@ -520,7 +520,7 @@ fn the_sheet_says_everything_on_paper_with_a_code_that_leads_to_the_matter() {
     on_both(|town| {
         let (_, passed, _, posting) = resolved_and_posted(town);
         let anybody = town.visitor();
-        let before = anybody.get(&format!("{posting}/print")).ok().hides("记录号");
+        let before = anybody.get(&format!("{posting}/print")).ok().omits("sheet-record");
         for words in [
             "决议公示",
             "竹溪村 柳塆",
@@ -663,7 +663,7 @@ fn nonsense_on_the_way_to_the_wall_is_said_beside_its_field_and_nothing_typed_is
             let wrong = correct().set("text", "改过的").set("reason", &typed).send().is(422).says(sentence);
             assert_eq!(wrong.form_ending("/correct").value("text"), Some("改过的"));
         }
-        town.visitor().get(&posting).ok().hides("更正记录");
+        town.visitor().get(&posting).ok().omits("posting-corrections");
         town.at("2026-04-29 9:00");
 
         for path in ["/postings?after=%00", "/postings?after=o.2026-04-01.x", "/work?after=%00~2026-01-01~post~x"] {

@@ -67,7 +67,7 @@ fn scarce_days_are_shared_and_a_refusal_moves_them() {
         introduce(&staff, &want(&staff, "matter", "excavator", "1"), "1").is(303);
         answer(&chamber, "yes").is(303);
         chamber.get("/offers/own").omits("offer-yes");
-        chamber.get("/work/organisation").hides("想请您帮忙");
+        chamber.get("/work/organisation").omits("work-kind-offer_answer");
         staff.get("/work").shows("work-kind-offer_agreed");
         let pledge = staff.get(&format!("{project}/book")).open("/projects/{id}/gifts").open("/gifts/{id}");
         let gift = pledge.form_ending("/receive").send().is(303);

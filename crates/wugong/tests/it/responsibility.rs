@@ -54,7 +54,7 @@ fn a_matrix_is_edited_handed_over_and_read_by_everybody() {
     on_both(|town| {
         let (staff, page) = (committee(town), format!("/m/{}", town.public_matter(town.village, "村口修桥")));
         let ((council, _), (firm, _)) = (council(town), town.office("顺达工程队", town.township));
-        town.visitor().get(&page).ok().hides("责任分工");
+        town.visitor().get(&page).ok().omits("matrix-title");
         assign(&staff, &page, "lead", "committee").is(303);
         assign(&staff, &page, "lead", firm).is(422).shows("refusal-responsibility-led");
         assign(&staff, &page, "do", council).is(303);
@@ -184,6 +184,6 @@ fn a_dissolved_organisation_leaves_a_vacancy_that_the_committee_must_fill() {
         let work = staff.get("/work").ok();
         work.open("/responsibilities/{id}").ok().form_ending("/hand-over").set("office", "committee").send().is(303);
         staff.get("/work").ok().omits("demo-text-council");
-        town.visitor().get(&facility).ok().hides("空缺");
+        town.visitor().get(&facility).ok().omits("matrix-vacant");
     });
 }

@@ -39,7 +39,7 @@ fn a_vote_and_a_conversation_that_lost_their_last_day_reopen_and_their_results_s
         town.at("2026-06-01 9:00");
         wugong::work::Worker::new(town.app.clone()).run_end_of_day_transitions().unwrap();
         for page in [&vote, &talk] {
-            town.visitor().get(page).ok().says(LOSS).hides("请再来一次");
+            town.visitor().get(page).ok().says(LOSS).omits("restore-answer-again");
         }
         assert_eq!(town.verify().problems, []);
     });
@@ -66,7 +66,7 @@ fn a_survey_is_extended_and_keeps_the_plan_that_it_published() {
 
         town.at(&format!("{} 9:00", planned.until.plus_days(5)));
         committee(town).get(&format!("{page}/keep")).ok().form_ending("/close").send().is(303);
-        town.visitor().get(&page).ok().says(LOSS).hides("请再来一次");
+        town.visitor().get(&page).ok().says(LOSS).omits("restore-answer-again");
         assert_eq!(town.verify().problems, []);
     });
 }

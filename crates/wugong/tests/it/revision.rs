@@ -30,7 +30,7 @@ fn answered(town: &Town) -> (Visitor, Need, String) {
 
 /// Corrects each of the `texts` that a page offers, and finds it on the page and in the history.
 fn correct_all(town: &Town, who: &Visitor, page: &str, texts: usize) {
-    town.visitor().get(page).ok().hides("前后对照").hides("去更正");
+    town.visitor().get(page).ok().omits("revision-link-read").omits("revision-link-write");
     let links = history(who, page).links("：");
     let forms =
         links.iter().filter(|href| href.contains("?item=")).map(|href| who.get(href).ok().form_ending("/correct"));
@@ -173,7 +173,7 @@ fn wording_that_went_to_a_vote_stays() {
         }
         who.get(&format!("{page}/prepare")).shows("refusal-revision-voted");
         topic.set("title", "Q").send().is(422).shows("refusal-revision-voted");
-        history(&who, &page).shows("revision-none").says("事项：标题").hides("方案：").hides("议题：");
+        history(&who, &page).shows("revision-none").says("事项：标题").omits("idea-became").hides("议题：");
     });
 }
 

@@ -133,7 +133,7 @@ fn a_meeting_to_which_too_few_came_decided_nothing_and_is_taken_up_again() {
         let close = keeper.get(&format!("{meeting}/roll")).ok().form_ending("/close");
         close.send().is(303);
         keeper.get(&meeting).ok().form_ending("/reconvene").send().is(303);
-        town.visitor().get(&format!("/m/{number}")).ok().hides("已讨论");
+        town.visitor().get(&format!("/m/{number}")).ok().omits("plan-state-deliberated");
         // The first one's roll takes nobody any more.
         let late = keeper.get(&format!("{meeting}/roll")).ok();
         assert!(late.forms().iter().all(|f| !f.action.ends_with("/attend")));
@@ -256,7 +256,7 @@ fn the_keeper_sees_who_is_still_missing_and_stays_on_the_page_where_a_household_
         come(&keeper, &meeting, 2);
         let missing = keeper.get(&room).ok().says("未到 63").says("已到 2").open("/meetings/{id}/roll?show").ok();
         let missing = missing.says("西巷3号").hides("西巷1号<");
-        keeper.get(&format!("{room}?show=came")).ok().says("西巷1号").hides("西巷3号");
+        keeper.get(&format!("{room}?show=came")).ok().says("西巷1号").omits("roll-label-hint");
         // The sixty-third household of the missing stands on the second page, and marking it leads back there.
         let second = missing.open("/meetings/{id}/roll?after").ok().says("西巷65号");
         let door = second.forms().into_iter().find(|form| form.action.ends_with("/attend")).unwrap();

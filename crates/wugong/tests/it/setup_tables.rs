@@ -25,7 +25,7 @@ fn a_township_appoints_its_villages_staff_from_a_list_once() {
             preview(&officer, path, table).ok().says("监委会主任 → 村务监督委员会").says("孟霞，村委会主任 → 村委会");
         assert!(!shown.html().contains("党员"));
         shown.form(path).send().is(303).follow().ok().form("/standings/links").send().ok().says("孟霞");
-        preview(&officer, path, table).ok().shows("setup-import-existing").hides("新开账号");
+        preview(&officer, path, table).ok().shows("setup-import-existing").omits("staff-import-new");
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -224,7 +224,8 @@ fn decide(town: &Town, (plan, number): (&str, &str), body: &str, in_favour: usiz
     let file = step(&town.staff(StaffRole::Township, town.township), plan, "file");
     file.send().is(422).says("春节前发完");
     file.tick("others", "1").send().is(303);
-    let signing = step(&who, plan, "bill").send().is(303).follow().hides("记一批").shows("posting-caution-unposted");
+    let signing =
+        step(&who, plan, "bill").send().is(303).follow().omits("sharing-send").shows("posting-caution-unposted");
     signing.open("/bills/{id}").shows("posting-caution-unposted").says("春节前发完");
     bill::sign(town, &signing.links("报账单和签字")[0]);
 }
@@ -291,7 +292,7 @@ fn proceeds_are_split_to_the_fen_and_a_returned_transfer_stays_owed() {
         crate::taken_back::declare_restore(town, &town.db, 300);
         opened_before.set("reference", "DF1").send().shows("refusal-bill-bank-unchecked");
         assert_ne!(who.get(&format!("{plan}/lines?bank=1&as=csv")).shows("refusal-bill-bank-unchecked").status, 200);
-        who.get(&format!("{plan}/keep")).ok().hides("记一批").form_ending("/bank").send().is(303);
+        who.get(&format!("{plan}/keep")).ok().omits("sharing-send").form_ending("/bank").send().is(303);
 
         let slips = who.get(&format!("{plan}/keep")).links_to("/bills/{id}/slips").remove(0);
         who.get(&slips).ok().says("葛长2");
@@ -325,7 +326,7 @@ fn proceeds_are_split_to_the_fen_and_a_returned_transfer_stays_owed() {
 
         town.at("2027-02-02 9:00");
         let rows = "2027-01-15,,196000,204000,DF1\n2027-01-15,43555.55,,247555.55,TH1\n2027-01-15,,43555.55,204000,DF2";
-        crate::cash_controls::send_statement(town, cash, "6688", rows).is(303).follow().hides("自动匹配");
+        crate::cash_controls::send_statement(town, cash, "6688", rows).is(303).follow().omits("month-guess");
         committee(town).get(&crate::month_end::open_month(town, cash)).form_ending("/close").send().is(303);
         assert_eq!(town.tables_with("江远城"), ["holding.holder"]);
         assert!(town.tables_with("6222000011").is_empty() && town.tables_with("4200001950").is_empty());
@@ -466,7 +467,7 @@ fn only_the_township_ends_its_inquiry() {
             .is(303)
             .follow()
             .says("再补发");
-        step(&who, &plan, "answer").set("numbers", "2").send().is(303).follow().hides("再补发");
+        step(&who, &plan, "answer").set("numbers", "2").send().is(303).follow().omits("sharing-next-missing");
         let again = step(&who, &plan, "send");
         again
             .clone()
@@ -476,7 +477,7 @@ fn only_the_township_ends_its_inquiry() {
             .send()
             .is(303)
             .follow()
-            .hides("已发放");
+            .omits("distribution-state-closed");
         step(&township, &plan, "dispute")
             .set("numbers", "2")
             .press("settled", "1")
@@ -500,7 +501,7 @@ fn a_column_that_a_new_register_lacks_changes_no_certificate() {
             let send =
                 |remark| import_form(town, cash, &format!("股权证号,户主,股数,{heading}\n1,甲一,1,{remark}")).send();
             send("已退股").is(422).says("有备注：“已退股”");
-            send("正常").hides("有备注");
+            send("正常").omits("table-ask-remark");
         }
     });
 }
@@ -536,7 +537,11 @@ fn an_overturned_resolution_stops_a_payout_that_has_reached_nobody() {
         answer.set("outcome", "to_meeting").set("answer", "再开一次会。").send().is(303);
         town.visitor().get(&plan).shows("sharing-stays-owed");
         step(&who, &plan, "answer").set("numbers", "1-5").send().is(303);
-        who.get(&keep).shows("sharing-next-annul").hides("记一批").open("/bills/{id}").shows("resolution-overturned");
+        who.get(&keep)
+            .shows("sharing-next-annul")
+            .omits("sharing-send")
+            .open("/bills/{id}")
+            .shows("resolution-overturned");
         who.get(&format!("{plan}/lines?bank=1&as=csv")).is(422);
         who.get(&format!("{plan}/signatures")).is(303);
         township.get("/work").shows("work-kind-distribution_dispute");
@@ -551,7 +556,7 @@ fn an_overturned_resolution_stops_a_payout_that_has_reached_nobody() {
             Err(civic::cash::bill::BillRefusal::ResolutionNotInForce)
         );
         step(&township, &plan, "annul").set("reason", "要重议").send().is(303);
-        who.get(&keep).hides("记一批");
+        who.get(&keep).omits("sharing-send");
         assert_eq!(balance(town, cash, FundPurpose::Own), 2_000_000);
         assert_eq!(town.verify().problems, []);
     });
@@ -659,7 +664,7 @@ fn an_unpaid_line_passes_to_an_heir_and_a_mover_keeps_the_line_of_the_key_day() 
         town.resident(people[1].1).get("/mine/shares").says("29,037.04").hides("14,518");
 
         let bank_file = || committee(town).get(&format!("{plan}/lines?bank=1&as=csv"));
-        bank_file().hides("不在户册上");
+        bank_file().omits("sharing-holder-gone");
         let death = committee(town).get(&format!("/roll/person/{}", people[2].1)).form_ending("/leave");
         death.set("why", "died").set("until", "2027-01-15").send().is(303);
         bank_file().says("葛长3,持证人已不在户册上");

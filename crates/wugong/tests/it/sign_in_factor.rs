@@ -275,7 +275,7 @@ fn the_county_requires_a_factor_and_who_owes_one_can_only_enrol() {
         officer.add_app(town);
         assert!(!owes(&clerk.browser));
         officer.require("persons").follow().says("起：能看到个人资料的人");
-        officer.browser.get("/work").ok().hides("建议要求工作人员");
+        officer.browser.get("/work").ok().omits("factor-rule-advice");
         assert!(posts.iter().chain([&clerk.browser, &office]).all(owes));
         assert!(!owes(&auditor) && !owes(&resident));
         officer.remove_first().is(422).shows("refusal-credential-last-factor");

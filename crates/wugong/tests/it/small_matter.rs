@@ -181,7 +181,7 @@ impl<'t> Road<'t> {
         assert!(slip.html().contains("/photo"));
         self.send(Self::verdict_form(&slip).unwrap().pressed("is", "done"), &[]);
 
-        self.public(MATTER).says("办好了").shows("summary-confirmed").says("受益的是塘边12户").hides("未开始");
+        self.public(MATTER).says("办好了").shows("summary-confirmed").says("受益的是塘边12户").omits("stage-later");
         self.public(HOME).click("办好了1件").ok().says("塘边要修");
         self.public("/p/429990101201/overview").says("全部1件");
         self.public(&format!("{HOME}/week")).says("办好了");
@@ -316,8 +316,8 @@ fn the_doer_reports_and_only_a_neighbours_own_word_counts() {
         say("not");
         road.supervise(&["/look"]);
         assert_eq!(road.stages(), [Open, Ahead, Ahead, Ahead]);
-        road.public(&road.slip).hides("办好了");
-        road.public(MATTER).hides("已超");
+        road.public(&road.slip).omits("matter-word-build-done");
+        road.public(MATTER).omits("days-over");
         road.public(&job.path).shows("promise-disputed");
         assert_eq!(town.verify().problems, []);
     });
@@ -365,7 +365,7 @@ fn the_yards_sum_limits_the_job_and_supervisions_doubt_holds_its_bill() {
             .is(303);
         road.send(road.clerk.get(&job.path).form_ending("/done"), &[("note", "已整改")]);
         approval.send().is(422).shows("refusal-bill-job-doubted");
-        road.public(MATTER).says("根本没做").hides("办好了");
+        road.public(MATTER).says("根本没做").omits("matter-word-build-done");
 
         road.supervise(&["/look"]);
         road.approve();

@@ -70,7 +70,7 @@ impl<'t> Walk<'t> {
             .set("reason", "请不到人")
             .send()
             .is(303);
-        walk.page("").shows("matter-given-up").hides("定下来了，正在办");
+        walk.page("").shows("matter-given-up").omits("matter-now-build-open");
         walk.shut("manage", "决议里答应的事都办到了");
         assert_eq!(walk.matter().stages.build, StageState::Open);
         walk
@@ -242,7 +242,7 @@ fn a_service_gets_a_keeper_and_is_shared_without_a_waiver() {
             .open("/m/{number}/facility")
             .ok()
             .hides("项目")
-            .hides("保修")
+            .omits("facility-warranty")
             .form_ending("/facility");
         let form = form
             .set("name", "课后照看")
@@ -303,7 +303,7 @@ fn works_with_a_project_stay_works_whoever_asks() {
     on_both(|town| {
         let (who, passed, _) = crate::project::building(town);
         for who in [who, town.staff(StaffRole::Township, town.township)] {
-            who.get(&format!("/m/{}/stages/manage", passed.number)).ok().hides("类别不对");
+            who.get(&format!("/m/{}/stages/manage", passed.number)).ok().omits("kind-wrong");
             change_kind(town, &who, &passed.number, "service").is(422).shows("refusal-kind-project");
         }
     });
@@ -375,12 +375,12 @@ fn a_past_stage_leaves_the_matters_page_only_while_nothing_is_owed() {
     on_both(|town| {
         let walk = Walk::disclosed(town, "service");
         let shown = |page: Page| ["decide", "build"].map(|id| page.html().contains(&format!("<li id=\"{id}\"")));
-        assert_eq!(shown(walk.page("").hides("查看全过程")), [true, false]);
+        assert_eq!(shown(walk.page("").omits("matter-whole")), [true, false]);
         walk.begin(Stage::Build);
         assert_eq!(shown(walk.page("")), [true, true], "the need has no answer");
         walk.answer_need();
         assert_eq!(shown(walk.page("").says("会上定的").says("前面还有：共谋")), [false, true]);
-        assert_eq!(shown(walk.page("").open("/m/{number}").ok().hides("查看全过程")), [true, true]);
+        assert_eq!(shown(walk.page("").open("/m/{number}").ok().omits("matter-whole")), [true, true]);
         assert_eq!(shown(walk.page("/stages/decide").says("会上定的")), [true, false]);
         crate::poll::made(&committee(town), &walk.passed.number);
         assert_eq!(shown(walk.page("")), [true, true], "a poll runs");
@@ -409,7 +409,13 @@ fn works_that_go_on_by_waivers_show_each_one_and_are_not_called_built() {
             }
             begin_stage(town, passed.matter, stage);
         }
-        let html = town.visitor().get(&matter).shows("matter-now-not-accepted").hides("用上了").hides("建好了").html();
+        let html = town
+            .visitor()
+            .get(&matter)
+            .shows("matter-now-not-accepted")
+            .omits("matter-now-manage-open")
+            .omits("matter-next-manage")
+            .html();
         let later = html.split_once("<li id=\"build\"").unwrap().1;
         assert!(later.matches("id=\"waiver-").count() > 2 && !later.contains("class=\"fold\""), "{later}");
     });

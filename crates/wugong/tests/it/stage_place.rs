@@ -51,7 +51,7 @@ fn in_the_third_anybody_says_what_is_broken_and_a_neighbour_takes_a_turn() {
         stage(&town.visitor(), "manage").says("西巷扫路还差2个人");
         // What takes nobody any more leads nowhere.
         keeper.get(&roster).ok().form_ending("/close").send().is(303);
-        stage(&town.visitor(), "manage").hides("西巷扫路");
+        stage(&town.visitor(), "manage").omits("roster-what-hint");
     });
 }
 

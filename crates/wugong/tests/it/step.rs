@@ -78,7 +78,7 @@ fn the_steps_of_many_nouns_leave_no_row_and_no_duty_behind() {
         let code = promise::raised(town, &town.visitor());
         let answer = promise::answer(town, code, "2026-05-01");
         let slip = || town.visitor().get(&format!("/s/{}", code.to_digit_string()));
-        slip().hides("撤回了对这件事");
+        slip().omits("step-slip-notice");
         assert_round_trip(town, answer.visitor(), || drop(answer.send().is(303)));
         slip().shows("step-slip-notice");
 
@@ -195,7 +195,7 @@ fn stopped_works_go_on_only_when_supervision_agrees() {
         assert!(list_tasks(&supervisor, "correction_agree").is_empty());
 
         clerk.get(&stop).shows("refusal-step-done");
-        clerk.get("/steps").hides("重新填写");
+        clerk.get("/steps").omits("step-name-again");
         works.clerk.get("/steps").open("/steps/{id}").form_ending("/stop").send().is(422).shows("step-reopened");
         assert_eq!(town.verify().problems, []);
     });

@@ -119,7 +119,7 @@ fn both_have_their_answer_in_time(here: &Village<'_>, [first, second]: [ReceiptC
     here.town.at("2026-04-15 9:00");
     let asked = row(here.town, first);
     for code in [first, second] {
-        here.anybody.get(&slip(code)).ok().says("已答复").says("四月底前清沟").hides("已超");
+        here.anybody.get(&slip(code)).ok().says("已答复").says("四月底前清沟").omits("days-over");
     }
     // The neighbour reads it on the phone; the helper carries it to the woman without one.
     let messages = here.town.messages();
@@ -151,7 +151,7 @@ fn those_who_are_heard_before_the_village_agree(here: &Village<'_>, number: &str
         let counted = ["eligible", "present", "in_favour", "against"].into_iter().zip(counts);
         counted.fold(form, |form, (name, n)| form.set(name, n)).send().is(303);
     }
-    here.committee.get(&path).ok().shows("prepare-steps-whole").hides("尚未登记：");
+    here.committee.get(&path).ok().shows("prepare-steps-whole").omits("step-lack-not-taken");
 }
 
 /// The address of the meeting.
@@ -206,7 +206,13 @@ fn the_decision_hangs_out(here: &Village<'_>, number: &str) -> String {
     here.anybody.get(resolution).ok().shows("resolution-state-recorded");
     let sheet = here.committee.get(&format!("{resolution}/certify")).ok().form_ending("/certify");
     sheet.upload("photo", "sheet.jpg", "image/jpeg", &photo(5)).send().is(303);
-    let page = here.anybody.get(resolution).ok().shows("resolution-state-certified").hides("未核实原件").says(MOTION);
+    let page = here
+        .anybody
+        .get(resolution)
+        .ok()
+        .shows("resolution-state-certified")
+        .omits("resolution-state-recorded")
+        .says(MOTION);
     page.says("党员大会审议：12人，到9人，同意8人");
     let posting = post(&here.committee, resolution, "2026-04-28");
     here.anybody.get(&posting).ok().says("4月28日到5月13日");

@@ -172,7 +172,7 @@ fn a_survey_is_answered_without_names_and_shown_from_ten_answers_on() {
         first.get(&format!("{survey}?answered=1")).ok().says("收到了").shows("survey-not-counted");
         // Final once cast, and once a household.
         answer(first, &survey, [1, 1, 1, 1]).is(422).shows("refusal-survey-answered");
-        town.visitor().get(&survey).ok().hides("收回");
+        town.visitor().get(&survey).ok().omits("counted-answered");
         // On paper: the same answer, typed in as sheets.
         town.visitor().get(&format!("{survey}/sheet")).ok().shows("survey-paper-box").says("路好不好走");
         let paper = || who.get(&format!("{survey}/keep")).ok().form_ending("/paper");
@@ -239,7 +239,7 @@ fn no_row_entry_or_order_leads_from_an_answer_to_who_gave_it() {
         town.at("2026-05-20 9:00");
         who.get(&format!("{survey}/keep")).ok().form_ending("/close").send().is(303);
         // Nine are too few to be shown.
-        town.visitor().get(&survey).ok().says("人数太少").hides("份里有");
+        town.visitor().get(&survey).ok().says("人数太少").omits("survey-share");
         assert_eq!(town.tables_with("2,2,2,2,1"), [""; 0]);
     });
 }
@@ -257,7 +257,7 @@ fn what_is_wrong_is_put_right_and_looked_at_by_somebody_else() {
         town.at("2026-05-20 9:00");
         who.get(&format!("{survey}/keep")).ok().form_ending("/close").send().is(303);
         let stage = format!("/m/{}/stages/evaluate", passed.number);
-        town.visitor().get(&stage).ok().hides("已完成");
+        town.visitor().get(&stage).ok().omits("stage-state-done");
         who.get(&one).ok().form_ending("/done").set("evidence", "换了两块盖板").send().is(303);
         // Whoever did it has no form to look again, and is refused when sending one all the same.
         let own = who.get(&one).ok();
@@ -322,7 +322,7 @@ fn who_has_something_of_it_stands_in_counts_and_the_case_says_what_did_not_work(
         count("172").send().is(422).shows("refusal-benefit-more-than-all");
         count("38").send().is(303);
         let shown = town.visitor().get(&matter).ok().shows("benefit-gave-nothing").shows("benefit-few").says("38");
-        shown.hides("更正了");
+        shown.omits("benefit-say-corrected");
         count("40").send().is(422);
         count("40").set("reason", "漏了两位").send().is(303);
         town.visitor().get(&matter).ok().shows("benefit-say-corrected").says("漏了两位");

@@ -46,7 +46,7 @@ fn a_cell_that_names_lead_and_partners_loses_none_of_them_on_sqlite() {
     let shown = answer_questions(unknown_lead, &[&water_office.to_string()]).ok();
     shown.without_grid().says("疏通水渠，县水利局").says("县林业局");
 
-    let townships = send("牵头：县水利局\n配合：县林业局、各乡镇").hides("由谁牵头").says("“各乡镇”");
+    let townships = send("牵头：县水利局\n配合：县林业局、各乡镇").omits("task-ask-owner").says("“各乡镇”");
     answer_questions(townships, &["none"]).ok().form(&path).send().is(303).follow().says("疏通水渠").says("12月31日");
 }
 
@@ -90,7 +90,7 @@ fn a_second_age_belongs_to_a_spouse_and_a_word_in_her_place_is_nobody_on_sqlite(
     let clerk = committee(town);
     let table = "塆,姓名,年龄,老伴,年龄\n柳塆,荆立夏,70,芦小满,68\n柳塆,蒲芒种,60,麦霜降,59\n柳塆,竹寒露,80,已故,";
 
-    let confirmed = find_grid(&add(&clerk, table).shows("table-doubt-blocks").hides("多出的那一列")).send();
+    let confirmed = find_grid(&add(&clerk, table).shows("table-doubt-blocks").omits("table-advice-doubled")).send();
     confirmed.ok().says("柳塆 0 3 0 5").says("第4行有一格姓名只写着“已故”").hides("已故 已故");
 
     let bracketed = add(&clerk, "塆,户号,姓名,年龄\n柳塆,1,荆立夏,70\n柳塆,1,（待补）,");
@@ -112,7 +112,7 @@ fn whoever_filled_in_the_table_is_no_resident_on_sqlite() {
         ",,填表人,桑白露,20260301",
         "联系电话：6320000,,,村长：麦霜降,,填表人：桑白露",
     ] {
-        add(&clerk, &format!("{table}\n{footer}")).ok().says("柳塆 0 1 0 1").hides("没有年龄");
+        add(&clerk, &format!("{table}\n{footer}")).ok().says("柳塆 0 1 0 1").omits("table-ask-no-age");
     }
     add(&clerk, &format!("{table}填表人：桑白露")).ok().says("柳塆 0 1 0 1");
 }

@@ -147,7 +147,10 @@ fn staff_get_no_second_account_by_a_second_post_or_spelling_on_sqlite() {
     let shown = answer_questions(asked, &["second"]).ok().says("荆立夏，会计").hides("荆立夏，网格员");
     shown.form(STAFF).send().is(303);
 
-    preview(&officer, STAFF, "村,姓名,职务\n竹溪村,荆丽霞,监委").ok().shows("staff-import-respelled").hides("新开账号");
+    preview(&officer, STAFF, "村,姓名,职务\n竹溪村,荆丽霞,监委")
+        .ok()
+        .shows("staff-import-respelled")
+        .omits("staff-import-new");
     preview(&officer, STAFF, "村,姓名,职务\n竹溪村,荆*夏,监委").is(422).shows("row-error-name-masked");
 }
 

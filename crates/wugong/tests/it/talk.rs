@@ -154,7 +154,7 @@ fn a_recording_alone_is_a_point_that_only_keepers_hear_and_that_goes_after_ninet
         let spoken = note(&keeper, &talk, "").upload("say", "a.wav", "audio/wav", &sound());
         let point = point_of(&talk, spoken.upload("photo", "a.jpg", "image/jpeg", &photo(5)).send());
         ending(&keeper, &talk).set("kept_by", "小熊").press("agreed", "0").is(303);
-        town.visitor().get(&talk).ok().shows("point-unwritten").hides("大家说对");
+        town.visitor().get(&talk).ok().shows("point-unwritten").omits("talk-agree");
         for file in ["voice", "photo"] {
             let path = format!("{point}/{file}");
             keeper.get(&path).ok();
@@ -194,7 +194,7 @@ fn subscribed_households_are_invited_once_and_by_day_and_the_keeper_learns_how_m
         let keeper = town.staff(StaffRole::Facilitator, town.village);
         let talk = page_of(call_form(&keeper, &format!("at={HAMLET}")).send());
         keeper.get(&talk).ok().says("7户，5户会收到短信，其余2户");
-        town.visitor().get(&talk).ok().hides("会收到短信");
+        town.visitor().get(&talk).ok().omits("talk-reach");
         assert_eq!(sent_at(town, "2026-04-12 23:30"), Vec::<String>::new());
         keeper.get(&format!("{talk}/call")).form_ending("/call").set("venue", "晒谷场").send().is(303);
         town.visitor().get("/stop").form("/stop").set("phone", "13900004324").send().is(303);
@@ -213,7 +213,7 @@ fn subscribed_households_are_invited_once_and_by_day_and_the_keeper_learns_how_m
         assert!(texts.len() == 3 && texts[0].contains("改期"), "{texts:?}");
         off("cancel");
         assert_eq!(sent_at(town, "2026-04-13 9:20"), Vec::<String>::new());
-        town.visitor().get(&format!("{talk}/notice")).ok().says("已取消：下雨").hides("请大家来");
+        town.visitor().get(&format!("{talk}/notice")).ok().says("已取消：下雨").omits("talk-come");
         note(&keeper, &talk, "还是来了").send().is(422);
     });
 }
@@ -228,7 +228,7 @@ fn a_resident_calls_and_keeps_a_talk_unnamed_and_cannot_promise_for_the_committe
         form.clone().set("subject", "说说葛长山占路的事").send().is(422);
         let talk = page_of(form.set("subject", "说说垃圾桶").send());
         he.get(&format!("{talk}/note")).is(403);
-        he.get(&talk).ok().hides("开始记");
+        he.get(&talk).ok().omits("talk-hold");
         she.get("/talks/call?at=429990101000").is(403);
         note(&she, &talk, "多放两个桶").set("taken_by", "村委会").set("due_on", "2026-04-13").send().is(303);
         ending(&she, &talk).press("agreed", "1").is(303);
@@ -290,7 +290,7 @@ fn a_talk_that_nobody_ended_is_held_by_its_points_or_lapses() {
         anybody.get(&held).shows("talk-is-unended");
         anybody.get(&format!("/m/{pond}")).shows("talk-unrecorded").hides("要开屋场会");
         sweep(town, "2026-04-13 9:01");
-        anybody.get(&held).says("开完了").hides("大家说对");
+        anybody.get(&held).says("开完了").omits("talk-is-agreed");
         anybody.get(&format!("/m/{drain}")).says("议过了");
         ending(&town.staff(StaffRole::Committee, town.village), &held)
             .set("kept_by", "小熊")
@@ -329,7 +329,7 @@ fn one_transcript_fills_the_title_the_public_words_and_the_point() {
         let form = form.set("heard", "村口的路灯不亮，晚上看不见。").send().is(303).follow().form_ending("/sort");
         assert_eq!(form.value("title"), Some("村口的路灯不亮"));
         form.set("outcome", "do").send().is(303);
-        clerk.get(&format!("{talk}/note")).ok().says("晚上看不见").hides("照录音记");
+        clerk.get(&format!("{talk}/note")).ok().says("晚上看不见").omits("transcript-hint");
         assert_eq!(town.verify().problems, []);
     });
 }
@@ -346,7 +346,7 @@ fn a_point_that_became_a_need_keeps_its_slip_and_has_one_answer() {
             crate::survey::ids(town, "SELECT point_id FROM point_keeper WHERE county_id = $1")[0]
         );
         keeper.get(&format!("{point}/slip")).is(303).follow().shows("need-look-up-send");
-        clerk.get(&format!("{point}/slip")).ok().hides("查询号");
+        clerk.get(&format!("{point}/slip")).ok().omits("need-code");
         let form = clerk.get(&point).open("/needs/{id}").form_ending("/sort");
         form.set("outcome", "do").set("reply", "周五换灯泡").send().is(303);
         town.visitor().get(&talk).ok().says("周五换灯泡");

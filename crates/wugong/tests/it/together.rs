@@ -82,7 +82,7 @@ fn a_day_of_works_is_taken_by_choice_left_without_a_trace_and_becomes_a_gift_onc
             .says("您没有报这一次");
         form.send().is(303).follow().ok().says("等另一个人确认").says("没有可以记的日期");
         form.clone().in_second_tab(town).send().says("这一天已经记过了");
-        comes.get("/mine").ok().hides("可以记成出工");
+        comes.get("/mine").ok().omits("roster-worked-mine");
         let supervision = town.staff(StaffRole::Supervision, town.village);
         crate::contribution::confirm(&supervision, &first(&supervision, &format!("{project}/gifts"), "抬石头"));
         town.visitor().get(&format!("{project}/book")).ok().says("抬石头").says("0.5").hides("葛长山");

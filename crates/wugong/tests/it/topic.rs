@@ -119,7 +119,7 @@ fn steps_that_the_county_asks_for_are_named_until_they_are_taken() {
         step("two_committees", "2026-04-10", ["", "", "", ""]).is(303);
         step("members_meeting", "2026-04-11", ["９", "６", "５", "1"]).is(303);
         let page = committee.get(&path).ok();
-        page.shows("prepare-steps-whole").hides("尚未登记：");
+        page.shows("prepare-steps-whole").omits("step-lack-not-taken");
         town.visitor()
             .get(&format!("/m/{number}"))
             .ok()
@@ -139,7 +139,7 @@ fn a_yard_meeting_asks_for_five_things_and_its_points_are_followed_up() {
         assert!(needed <= 5, "{needed} required fields");
         blank.form("/talks/new").set("kept_by", "小熊").set("talk_form", "yard").send().is(422).says("至少填写一条");
         let talk = hold_talk(&keeper, &number);
-        town.visitor().get(&talk).ok().says("路要高出门前沟").hides("未定承办方");
+        town.visitor().get(&talk).ok().says("路要高出门前沟").omits("point-nobody");
         town.visitor().get(&format!("/m/{number}")).ok().says("屋场会").says("议过了");
         let settle = committee
             .get(&talk)

@@ -80,8 +80,8 @@ fn no_page_vouches_for_an_overturned_resolution() {
                 who.get(&path)
                     .ok()
                     .says("本页保留")
-                    .hides("仍然有效")
-                    .hides("有意见可以提")
+                    .omits("resolution-note-recorded")
+                    .omits("work-kind-posting_object")
                     .omits("resolution-effective");
             }
             who.get("/postings").ok().shows("resolution-overturned");
@@ -104,7 +104,7 @@ fn a_later_answer_cannot_say_that_an_overturned_resolution_stays() {
         let correction = who.get(&format!("{}/correct", first.posting)).ok().form_ending("/correct");
         uphold(town, &who, &first);
         correction.set("reason", "错字").set("substantial", "yes").send().is(422).shows("resolution-note-reopened");
-        let forms = who.get(&first.posting).ok().hides("有异议，").open("/objections/{id}").ok().forms();
+        let forms = who.get(&first.posting).ok().omits("posting-object-until").open("/objections/{id}").ok().forms();
         let form = forms
             .into_iter()
             .find(|form| form.action.starts_with("/objections/"))
@@ -206,10 +206,13 @@ fn an_award_rests_only_on_the_resolution_that_its_project_cites() {
             for wrong in [&same_day, &first.resolution] {
                 form.clone().forge("resolution", &wrong[3..]).send().is(422);
             }
-            form.set("resolution", &later[3..]).send().is(303).follow().hides("已失效");
+            form.set("resolution", &later[3..]).send().is(303).follow().omits("resolution-overturned");
             award().omits("award-requirement-resolution");
             assert_eq!(count_tasks(), tasks);
-            who.get(&format!("/m/{}", first.passed.number)).ok().hides("再开会定").hides("重新开会决定前");
+            who.get(&format!("/m/{}", first.passed.number))
+                .ok()
+                .omits("matter-now-overturned")
+                .omits("matter-next-overturned");
             assert_eq!(check_begin(), Ok(()));
             second_tab.set("resolution", &later[3..]).send().is(422).says("不用换");
             assert_eq!(town.verify().problems, []);

@@ -86,7 +86,7 @@ fn what_was_typed_while_the_program_could_not_take_it_is_sent_again_with_one_pre
         visitor.set_cookie(SESSION_COOKIE, &signed_in.cookie(SESSION_COOKIE).unwrap());
         let csrf = visitor.csrf();
         let sent = [("csrf", csrf.as_str()), ("form", "f1"), ("text", "写了半天"), ("picked", "sms"), ("tick", "1")];
-        let page = visitor.post("/busy?x=1", &sent).is(503).says("写了半天").hides("选一次");
+        let page = visitor.post("/busy?x=1", &sent).is(503).says("写了半天").omits("error-files");
         assert!(!page.text().contains("sms"), "what only programs read is not shown");
         let page = page.form("/busy?x=1").send().is(429).says("写了半天");
         let page = page.form("/busy?x=1").send().is(500).says("写了半天");

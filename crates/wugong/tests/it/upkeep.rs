@@ -120,13 +120,13 @@ fn a_facility_has_its_own_money_and_carries_it_into_the_next_year() {
             .read(|tx| tx.fetch_one::<(civic::id::FacilityId,)>("SELECT id FROM facility WHERE county_id = $1", &[]))
             .0;
         let order = ordered(town, &who, &format!("{facility}/work-order"), "换盖板");
-        anybody.get(&order).ok().says("村施工队").hides("完成情况");
+        anybody.get(&order).ok().says("村施工队").omits("work-order-result");
         let done = who.get(&order).ok().form_ending("/done").set("result", "换好了").set("cost", "180").send().is(303);
         done.follow().ok().says("还有180元没有报账").open("/cashbooks/{id}/bills/new").ok().says("换盖板");
         let earmark = civic::cash::purse::FundPurpose::Upkeep(id);
         let purse = town.read(move |tx| store::cash::purse::find_fund_by_earmark(tx, cash.id, earmark)).unwrap().id;
         let bill = crate::bill::paid(town, cash.id, &order.replace("/work-orders/", "work_order="), purse, "180");
-        who.get(&order).ok().hides("没有报账");
+        who.get(&order).ok().omits("work-order-unbilled");
         assert!(
             anybody
                 .get(&format!("{facility}/upkeep"))
@@ -212,7 +212,7 @@ fn a_room_is_booked_once_by_many_at_once_and_its_calendar_names_nobody() {
         line(0).press("is", "back").is(303);
         line(0).press("is", "off").is(303);
         other.get("/mine").ok().shows("booking-state-called_off");
-        let gone = other.get(&room).ok().hides("已预约").form_ending("/leave");
+        let gone = other.get(&room).ok().omits("booking-state-booked").form_ending("/leave");
         let id = gone.buttons()[0].1.to_owned();
         gone.press("booking", &id).is(303);
         assert_eq!(entries(), before);

@@ -83,7 +83,7 @@ fn a_village_is_not_publicly_late_for_the_time_before_its_first_account() {
         let not_late = || {
             assert_eq!((worker.create_due_disclosures().unwrap(), late(town)), (0, 0));
             for path in &pages {
-                anybody.get(path).ok().hides("已超");
+                anybody.get(path).ok().omits("days-over");
             }
         };
         not_late();
@@ -192,8 +192,12 @@ fn one_form_starts_a_village_and_its_desk_asks_for_the_book_until_it_is_opened_o
         town.visitor().get("/p/429990101202-H03").is(404);
 
         town.household(town.village_2, "北巷1号");
-        let book =
-            desk().shows("setup-book-text").hides("都准备好了").open("/p/{code}/start").ok().form_ending("/start");
+        let book = desk()
+            .shows("setup-book-text")
+            .omits("setup-leaflet-text")
+            .open("/p/{code}/start")
+            .ok()
+            .form_ending("/start");
         assert!(!book.asks().contains(&"office"));
         book.tick("no_book", "1").send().is(303).follow().shows("setup-leaflet-text");
         assert_eq!(town.verify().problems, []);

@@ -59,7 +59,7 @@ fn an_objection_is_a_recording_alone_and_goes_with_its_author() {
         let resident = town.villager(town.hamlet, town.household(town.hamlet, "南巷9号"), "葛婆婆");
         let she = town.resident(resident);
         let noise = she.get(&path).ok().form(&path).set("who", "named").upload("say", "v.wav", "audio/wav", b"nothing");
-        noise.send().is(422).shows("need-voice-none").hides("请填写这一项");
+        noise.send().is(422).shows("need-voice-none").omits("field-empty");
         // The recording outlasts a refusal.
         let back = spoken(&she, &path).send().is(422).says("请选择一项").shows("need-voice-kept");
         let form = back.form(&path).set("who", "named");
@@ -105,7 +105,7 @@ fn the_announcer_finds_what_to_read_today_on_one_page() {
         today().shows("loud-today-none");
         let (who, ..) = resolved_and_posted(town);
         crate::announcement::announce(&who, "429990101201", "停水一天");
-        today().says("现在播一个通知：停水一天").says("请先接好水。").hides("这几天有这些事");
+        today().says("现在播一个通知：停水一天").says("请先接好水。").omits("week-loud-open");
         // The announcement is over, and tomorrow is the last day to object.
         town.at("2026-04-27 9:00");
         today().hides("停水一天").says("这几天有这些事");

@@ -77,7 +77,7 @@ fn a_card_that_staff_issue_later_neither_sees_nor_removes_a_tap() {
         let chair = town.visitor();
         chair.get("/sign-in?by=card").form("/sign-in/card").set("card", &town.card(she)).send().is(303);
         chair.get("/mine").ok().hides("塘边护栏断裂");
-        chair.get(&page).hides("您点过").form_ending("/we-too").smuggle("back", "1").send().is(303);
+        chair.get(&page).omits("we-too-said").form_ending("/we-too").smuggle("back", "1").send().is(303);
         own.get(&page).says("您点过");
     });
 }

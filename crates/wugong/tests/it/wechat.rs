@@ -43,7 +43,7 @@ fn a_resident_agrees_signs_in_gets_messages_with_a_fallback_and_unlinks() {
             come_back(script, &open_inside(who, "/sign-in?back=/mine").open("/sign-in/wechat"), answer)
         };
         sign_in(&own, person()).is(403).shows("wechat-unknown");
-        open_inside(&crate::resolution::committee(town), "/mine/wechat").hides("同意，绑定");
+        open_inside(&crate::resolution::committee(town), "/mine/wechat").omits("wechat-agree");
         come_back(script, &open_inside(&own, "/mine/wechat").open("/sign-in/wechat"), person()).is(303);
         let wife = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "西巷4号"), "李秀英"));
         come_back(script, &open_inside(&wife, "/mine/wechat").open("/sign-in/wechat"), person()).shows("wechat-taken");

@@ -141,7 +141,7 @@ impl<'t> Works<'t> {
             &self.path,
             &format!("/m/{}", self.number),
         ] {
-            anybody.get(page).ok().says(label).hides("想出钱").hides("/pledge");
+            anybody.get(page).ok().says(label).omits("matter-next-build").hides("/pledge");
         }
         anybody.get("/p/429990101201-H01").ok().omits("matter-word-build-open").hides("/pledge");
         anybody.get("/p/429990101201/stages/build").ok().hides("/pledge");
@@ -337,7 +337,7 @@ fn a_stop_halts_the_levy_and_its_rest_goes_back_without_a_vote() {
 
         works.stop();
         for page in [&path, "/p/429990101201-H01"] {
-            town.visitor().get(page).says("不用再交").hides("筹集中");
+            town.visitor().get(page).says("不用再交").omits("levy-state-collecting");
         }
         levy::form_of(take_task(&works.clerk, "levy_close"), "close").send().is(303);
         assert_eq!(levy::keep(&works.clerk, &path, "rest").values("use"), ["back"]);

@@ -36,6 +36,7 @@ mod sealed;
 mod sources;
 mod sql;
 mod steps;
+mod stories;
 mod tables;
 mod templates;
 mod text;

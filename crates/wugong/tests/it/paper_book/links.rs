@@ -25,7 +25,7 @@ fn red_ink_leaves_a_job_with_its_net_cost_and_raises_no_inquiry() {
 
         assert_eq!(sum_paid_for_job(town, &job), yuan("950"));
         for page in [check(town), town.visitor().get(&job)] {
-            page.says("950元").hides("9,500").hides("超限");
+            page.says("950元").hides("9,500").omits("agency-marked");
         }
         assert!(list_tasks(&township(town), "bill_doubt").is_empty());
     });
@@ -48,7 +48,10 @@ fn red_ink_of_a_later_month_lowers_the_bill_and_frees_the_jobs_limit() {
         town.at("2026-06-04 9:00");
         let rows = "5月6日,记1,冲销补台阶水泥款,,-500,100000\n5月7日,记2,补台阶砂石款,,600,99400\n\
                     5月8日,记3,冲销鱼塘租金,-700,,98700\n";
-        book_month(&open_month(town, cash), rows).shows("agency-reversal").shows("month-corrects").hides("超限");
+        book_month(&open_month(town, cash), rows)
+            .shows("agency-reversal")
+            .shows("month-corrects")
+            .omits("agency-marked");
         assert_eq!(sum_paid_for_job(town, &job), yuan("1300"));
         town.visitor().get(&first.path).shows("month-corrected");
 
@@ -137,10 +140,10 @@ fn a_bill_that_was_paid_before_the_switch_and_reaches_the_agency_later_is_publis
 
         town.at("2026-06-04 9:00");
         upload(&committee(town), &may, "5月6日,记1,付碎石款,,740,99260\n5月7日,记2,电费,,60,99200\n").is(303);
-        link(tie(town), 1, "late").send().is(303).follow().hides("传错了表");
+        link(tie(town), 1, "late").send().is(303).follow().omits("agency-ask-title");
         fill_totals(town, "800", "99200").send().is(303);
 
-        check(town).says("用了60元").hides("碎石").hides("月初的数");
+        check(town).says("用了60元").hides("碎石").omits("agency-opening-changed");
         assert_eq!(town.read(move |tx| tx.get(paid)).state, BillState::Taken);
         assert!(list_tasks(&township(town), "month_gap").is_empty());
         assert_eq!(town.verify().problems, []);

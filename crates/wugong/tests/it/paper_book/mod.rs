@@ -113,12 +113,17 @@ fn the_list_is_booked_only_with_the_townships_word_and_keeps_persons_private() {
         assert_eq!(cash.free(town, FundPurpose::Own), yuan("99000"));
 
         let sheet = check(town).shows("agency-copied-from-village").says("鱼塘租金").shows("drafts-month").says("500");
-        let bill =
-            town.visitor().get(&job).says("1,100元").click("补台阶，1,100元").shows("bill-way-agency").hides("未签");
+        let bill = town
+            .visitor()
+            .get(&job)
+            .says("1,100元")
+            .click("补台阶，1,100元")
+            .shows("bill-way-agency")
+            .omits("bill-not-yet");
         for page in
             [sheet, bill, town.visitor().get(&cash.path()), town.visitor().get(&format!("{}/bills", cash.path()))]
         {
-            page.ok().hides("葛长山").hides("何小妹").hides("经手");
+            page.ok().hides("葛长山").hides("何小妹").omits("bill-role-handler");
         }
         assert!(list_tasks(&township(town), "bill_doubt").is_empty());
         assert_eq!(town.verify().problems, []);
@@ -215,7 +220,7 @@ fn the_township_ends_an_empty_book_and_its_duties_stop() {
         end("end");
 
         town.at("2026-07-04 9:00");
-        town.visitor().get(&cash.path()).shows("services-remove").hides("还没结账");
+        town.visitor().get(&cash.path()).shows("services-remove").omits("cash-month-open");
         assert!(list_tasks(&committee(town), "month_close").is_empty());
         assert!(list_tasks(&township(town), "cash_late").is_empty());
 

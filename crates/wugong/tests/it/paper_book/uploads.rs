@@ -112,7 +112,7 @@ fn a_book_on_paper_claims_neither_an_account_nor_a_check_that_it_does_not_know()
         tie(town).send().is(303);
 
         let book = town.visitor().get(&format!("{}?month=2026-04", cash.path())).ok();
-        let book = book.shows("agency-all-accounts").shows("agency-with-difference").hides("两个人核过");
-        book.click("水电").hides("农商银行");
+        let book = book.shows("agency-all-accounts").shows("agency-with-difference").omits("cash-gifts-n");
+        book.click("水电").omits("demo-text-bank");
     });
 }

@@ -90,7 +90,7 @@ fn a_residents_no_stays_on_the_result_until_a_resident_confirms() {
         assert_eq!(form.value("result_name"), None, "the name is asked once");
         road.send(form, &[("note", "又换了一盏")]);
         road.public(GALLERY).says("六盏<b>路灯").shows("result-disputed");
-        road.public(MATTER).shows("result-no-resident").hides("还没有人评价");
+        road.public(MATTER).shows("result-no-resident").omits("summary-ask");
 
         judge("done");
         road.public(GALLERY).says("六盏<b>路灯").omits("result-disputed");
