@@ -63,7 +63,7 @@ export async function run({ page: anybody, command, copy, mode, open, step, axe,
   await step("who holds the slip sees by its code, without an account, what has become of it", async () => {
     await anybody.goto("/");
     await lookUp(anybody, codes[0].replace(/(\d{4})(?=\d)/g, "$1 "));
-    await says(anybody, t("need-state-raised"));
+    await says(anybody, t("status-new"));
     await says(anybody, about.said.slice(0, 14));
     const html = await anybody.content();
     for (const secret of [about.said.slice(0, 15), about.said.slice(14), "葛婆婆"]) assert.ok(!html.includes(secret), "only the first words, and no name");

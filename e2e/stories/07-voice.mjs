@@ -83,7 +83,7 @@ export async function run({ page: anybody, mode, open, step, axe, noSideways, bi
   await step("who holds the slip sees its state and neither sound nor place", async () => {
     await anybody.goto("/");
     await lookUp(anybody, code);
-    await says(anybody, t("need-state-raised"));
+    await says(anybody, t("status-new"));
     assert.equal(await anybody.locator("main audio").count(), 0);
     assert.equal(await anybody.getByText(spot).count(), 0);
     await look(anybody);

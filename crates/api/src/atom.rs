@@ -127,12 +127,7 @@ async fn show_place_feed(ctx: RequestContext, Path(code): Path<String>) -> Resul
                 text: w.join_list(&[
                     &row.place_name,
                     &number,
-                    &app::lifecycle::matter::format_state_label(
-                        row.matter.plan,
-                        row.matter.stages,
-                        row.matter.ground,
-                        &w,
-                    ),
+                    &app::lifecycle::matter::format_status(row.matter.status, &w),
                 ]),
                 href,
             }

@@ -148,13 +148,13 @@ pub fn generate_demo_county(
     summary.matters += sharing::generate_distribution(db, files, county, seed, when)?;
     // The report counts results, which follow from the stages.
     small_jobs::derive_all_stages(db, county, seed, when)?;
-    store::lifecycle::outcome::rebuild_outcomes(db, county)?;
+    store::lifecycle::status::rebuild_statuses(db, county)?;
     summary.matters += county_year::generate_county_year(db, county, seed, when)?;
     if size.history > 0 {
         summary.matters += with_writer_thread(db, |write| {
             history::generate_history(db, (world, &scans), (seed, size.history), progress, write)
         })?;
-        store::lifecycle::outcome::rebuild_outcomes(db, summary.county)?;
+        store::lifecycle::status::rebuild_statuses(db, summary.county)?;
         progress("sealing the record of ten years");
     } else {
         progress(&format!("sealing about {} entries of the record", summary.entries));

@@ -94,10 +94,13 @@ pub(crate) fn load_progress_for(
 
 impl LoadWaitContext<Matter> for MatterProgress {
     fn load(tx: &mut Tx<'_>, one: &Matter) -> Result<Self> {
+        let phase = if one.is_public() { tx.get(one.id)?.status.phase } else { one.status.phase };
         if one.kind == MatterKind::Works {
-            return Ok(Self::default());
+            return Ok(Self { phase, ..Self::default() });
         }
+
         Ok(Self {
+            phase,
             resolutions: list_valid_resolutions(tx, one.id)?,
             facilities: facility::list_by_matter(tx, one.id)?,
             promises: promise::list_by_matter(tx, one.id)?,

@@ -189,6 +189,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     493 "0493_agency_source"
     494 "0494_motion_affair"
     495 "0495_restore_and_carrier"
+    496 "0496_status"
 };
 
 /// The result of all migrations. PostgreSQL has the same tables, columns and keys.

@@ -139,7 +139,7 @@ impl Tally {
         }
 
         for matter in wait::list_late_matters(tx, self.within, self.level, self.today)? {
-            if let Some(stage) = matter.position.open_stage() {
+            if let Some(stage) = matter.status.stage {
                 self.add_today([matter.village, matter.township], &name_late_matters(stage), 1);
             }
         }

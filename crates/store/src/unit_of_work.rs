@@ -27,13 +27,15 @@ pub struct UnitOfWork<'t, 'c> {
     pub today: Day,
     /// The source of ids and salts.
     pub chance: &'t mut dyn Entropy,
+    /// Set it before writing a job or a resolution that does only a part of what an answer promised. That yes then stays open.
+    pub is_partial_work: bool,
     written: Vec<(EntityKind, AuditVerb, Uuid)>,
     /// Ids from `new_id` that no audit entry names yet, so their first entry needs no lookup.
     unused_ids: BTreeSet<Uuid>,
     /// Matters whose facts changed. Their stages follow at the end, when no caller holds an older version of the matter.
     pub(crate) stale_stages: BTreeSet<MatterId>,
-    /// Matters that an entry names. Their outcomes follow after the stages.
-    pub(crate) stale_outcomes: BTreeSet<MatterId>,
+    /// Matters that an entry names. Their statuses follow after the stages.
+    pub(crate) stale_statuses: BTreeSet<MatterId>,
 }
 
 impl<'t, 'c> UnitOfWork<'t, 'c> {
@@ -45,10 +47,11 @@ impl<'t, 'c> UnitOfWork<'t, 'c> {
             now,
             today,
             chance,
+            is_partial_work: false,
             written: Vec::new(),
             unused_ids: BTreeSet::new(),
             stale_stages: BTreeSet::new(),
-            stale_outcomes: BTreeSet::new(),
+            stale_statuses: BTreeSet::new(),
         }
     }
 
@@ -165,9 +168,9 @@ impl<'t, 'c> UnitOfWork<'t, 'c> {
         if crate::lifecycle::stages::FACT_NOUNS.contains(&R::NOUN) {
             self.stale_stages.extend(&made.matters);
         }
-        // Raising a need is the most frequent write, and ends nothing.
+        // Raising a need is the most frequent write, and its matter is inserted with the right status.
         if !(is_new && matches!(R::NOUN, EntityKind::Need | EntityKind::Matter)) {
-            self.stale_outcomes.extend(&made.matters);
+            self.stale_statuses.extend(&made.matters);
         }
         self.written.push((R::NOUN, verb, one.noun_id()));
         if self.written.len() == BULK_WRITE_MIN_ENTRIES { self.tx.analyse_tables() } else { Ok(()) }
@@ -179,7 +182,8 @@ impl<'t, 'c> UnitOfWork<'t, 'c> {
     }
 
     /// Ends the write. Fails if no audit entry was written.
-    pub fn finish<T>(self, value: T) -> Result<WriteOutcome<T>> {
+    pub fn finish<T>(mut self, value: T) -> Result<WriteOutcome<T>> {
+        self.derive_statuses()?;
         if self.written.is_empty() {
             return Err(Error::Engine { code: "record".to_owned(), message: "a write without an entry".to_owned() });
         }

@@ -7,7 +7,7 @@ pub mod danger;
 pub mod follow_up;
 pub mod heard;
 pub mod idea;
-pub mod matter_status;
+pub mod matter_details;
 pub mod need;
 pub mod open311;
 mod proposal;

@@ -54,7 +54,7 @@ fn list_supported_matters(tx: &mut Tx<'_>, ctx: &RequestContext) -> Result<Vec<R
 pub fn build_supported_items(tx: &mut Tx<'_>, ctx: &RequestContext) -> Result<Vec<ListItemLinkView>> {
     let w = ctx.locale();
     let line = |RowWithExtraColumn(matter, _): RowWithExtraColumn<Matter, Uuid>| {
-        let text = app::lifecycle::matter::format_state_label(matter.plan, matter.stages, matter.ground, &w);
+        let text = app::lifecycle::matter::format_status(matter.status, &w);
         Some(ListItemLinkView { href: format!("/m/{}", matter.number?), name: matter.title?, text })
     };
     let mut seen = std::collections::BTreeSet::new();

@@ -15,6 +15,10 @@ pub struct MatterLine {
     pub categories: Vec<String>,
     /// The name of its place.
     pub place: String,
+    /// Its status: `new`, `in_progress`, `referred`, `completed`, `declined` or `stopped`.
+    pub status: String,
+    /// What to know beside the status: `disputed`, `resolution_void` or `raised_again`.
+    pub caveat: Option<String>,
     /// Where it stands in the first stage.
     pub decide: String,
     /// Where it stands in the stage *build*: `ahead`, `open`, `done`.
@@ -91,6 +95,10 @@ pub struct Matter {
     pub kind: String,
     /// The code of its place.
     pub place: String,
+    /// Its status: `new`, `in_progress`, `referred`, `completed`, `declined` or `stopped`.
+    pub status: String,
+    /// What to know beside the status: `disputed`, `resolution_void` or `raised_again`.
+    pub caveat: Option<String>,
     /// Where it stands in the first stage.
     pub decide: String,
     /// Where it stands in the stage *build*.

@@ -6,13 +6,10 @@ use civic::id::{MatterId, ProjectId};
 use civic::lifecycle::matter::Matter;
 use civic::manage::facility::{Facility, FacilityDetails, FacilityKind, FacilityOrigin, UpkeepMode, register_facility};
 use civic::people::place::find_village;
-use civic::people::responsibility::{
-    ResponsibilityRole, ResponsibilitySubject, ResponsibilitySubjectKind, assign_role,
-};
 use civic::record::AuditVerb;
 use store::UnitOfWork;
 use store::lifecycle::matter;
-use store::people::{place, responsibility};
+use store::people::place;
 
 // Stored texts are Chinese, whatever language the clerk reads.
 const NOT_ENTERED: &str = "未登记";
@@ -77,17 +74,5 @@ impl JobResult {
 /// A keeper from the register gets the facility's duties and rights.
 pub fn insert_facility_with_keeper(uow: &mut UnitOfWork<'_, '_>, facility: &Facility) -> Result<()> {
     uow.insert(facility, AuditVerb::Create)?;
-    let Some(keeper) = responsibility::find_doer(uow.tx, facility.place, &facility.sheet.manager)? else {
-        return Ok(());
-    };
-
-    let subject = ResponsibilitySubject {
-        kind: ResponsibilitySubjectKind::Facility,
-        id: facility.id.uuid(),
-        place: facility.place,
-        matter: facility.matter,
-    };
-    let role = assign_role(uow.new_id(), subject, (ResponsibilityRole::Do, Some(&keeper)), uow.today, &[], uow.today)
-        .refuse()?;
-    Ok(uow.insert(&role, AuditVerb::Create)?)
+    store::manage::keeper::assign_named_keeper(uow, facility)?.refuse()
 }

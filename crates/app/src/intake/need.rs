@@ -3,6 +3,7 @@
 use crate::{Error, Result};
 use civic::id::AccountId;
 use civic::intake::need::Need;
+use civic::intake::need::NeedOutcome;
 use civic::intake::need::NeedRefusal;
 use civic::lifecycle::code::PublicNumber;
 use civic::people::place::{Place, find_village};
@@ -105,4 +106,12 @@ pub fn allocate_public_number(tx: &mut Tx<'_>, ancestors: &[Place], today: Day) 
     let Some(abbreviation) = ancestors.iter().find_map(|place| place.abbreviation.clone()) else { return Ok(None) };
     let serial = store::people::number_series::allocate_public_number_serial(tx, &abbreviation, today.year())?;
     Ok(Some(PublicNumber { abbreviation, year: today.year(), serial }))
+}
+
+/// Whether the answer was a yes or a no. "Let us discuss it" is neither, and only a meeting adopts a proposal.
+pub fn format_adoption(need: &Need, w: &crate::Locale) -> Option<String> {
+    match need.stated_outcome().filter(|_| !super::proposal::is_left_to_meeting(need))? {
+        NeedOutcome::Discuss => Some(w.t("adoption-discussed")),
+        outcome => outcome.adoption().map(|adoption| w.enum_label(adoption)),
+    }
 }

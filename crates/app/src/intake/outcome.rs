@@ -5,6 +5,7 @@ use crate::intake::proposal::check_triage_keeps_proposal;
 use crate::intake::referral::answer::answer_need_and_notify;
 use crate::intake::referral::commitment::{Commitment, promise_what_was_adopted};
 use crate::{App, Error, Lang, OrRefuse, Result};
+use civic::decide::promise::PromiseRefusal;
 use civic::id::{NeedId, PlaceId};
 use civic::intake::need::{
     AnswerForm, Need, NeedEntryPoint, NeedOutcome, NeedRefusal, NeedState, PriorityReason, REPLY_CHARS_MAX,
@@ -49,22 +50,6 @@ pub struct OutcomeForm {
     pub is_safe: bool,
 }
 
-impl OutcomeForm {
-    pub fn answer_privately(reply: &str) -> Self {
-        Self {
-            outcome: NeedOutcome::Answered,
-            is_own_affair: Some(true),
-            reply: reply.to_owned(),
-            filing: Filing::default(),
-            doer: String::new(),
-            due: None,
-            is_done: false,
-            result_name: String::new(),
-            is_safe: false,
-        }
-    }
-}
-
 /// Gives a need that was just merged the answer that `into` has already. `false` if it needs one of its own: a fault may
 /// have come back after the work, somebody else may be waiting, or it speaks of a danger.
 pub fn repeat_answer(uow: &mut UnitOfWork<'_, '_>, app: &App, id: NeedId, into: &Matter) -> Result<bool> {
@@ -72,7 +57,7 @@ pub fn repeat_answer(uow: &mut UnitOfWork<'_, '_>, app: &App, id: NeedId, into: 
     let mut siblings = store::intake::need::list_by_matter(uow.tx, into.id)?;
     siblings.retain(|sibling| sibling.id != id);
 
-    let is_over = into.is_work_done() || crate::lifecycle::matter::followers::is_finished(into);
+    let is_over = into.is_work_done() || !into.status.phase.is_open();
     let is_dangerous =
         need.door == NeedEntryPoint::Danger || need.what.as_deref().and_then(find_danger_words).is_some();
     if !need.is_open() || is_over || is_dangerous || siblings.iter().any(Need::is_open) {
@@ -168,6 +153,10 @@ pub fn decide_need(uow: &mut UnitOfWork<'_, '_>, app: &App, id: NeedId, form: &O
     }
 
     let sorting = choose(form.is_own_affair.unwrap_or_default()).refuse()?;
+    let is_discussed = form.outcome == NeedOutcome::Discuss;
+    if is_discussed && form.due.is_some() {
+        return Err(PromiseRefusal::OnlyDiscussed).refuse();
+    }
     check_danger_words(&need, form.due, form.is_safe)?;
 
     let reply = text::parse_optional_multiline_text(&form.reply, REPLY_CHARS_MAX)
@@ -192,6 +181,9 @@ pub fn decide_need(uow: &mut UnitOfWork<'_, '_>, app: &App, id: NeedId, form: &O
     let office = store::intake::referral::load_ticket(uow.tx, TicketId::Need(id))?.organisation();
     let answer = AnswerForm { reply: &reply, adoption: form.outcome.adoption(), reason: &reason };
     let matter = answer_need_and_notify(uow, app, HandlingParty::COMMITTEE, id, &answer)?;
+    if is_discussed {
+        return Ok(());
+    }
 
     let doer = match form.doer.as_str() {
         "" => office,

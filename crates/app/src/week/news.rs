@@ -2,8 +2,9 @@
 //! private can leak in.
 
 use crate::agenda::{DUE_SOON_DAYS, describe_pending_task, drop_redundant_pending_tasks, is_dated_by_event};
+use crate::lifecycle::matter::format_status;
 use crate::{Error, Locale, Result};
-use civic::id::PlaceId;
+use civic::id::{MatterId, PlaceId};
 use civic::lifecycle::matter::Matter;
 use civic::people::place::{Place, find_village};
 use civic::time::{CountyTimeZone, Day};
@@ -24,6 +25,27 @@ pub struct WeeklyOutcomeItem {
     pub day: Day,
     pub title: String,
     pub state: String,
+}
+
+impl WeeklyOutcomeItem {
+    fn of_matter(matter: &Matter, day: Day, w: &Locale) -> Self {
+        Self { day, title: w.format_title(matter), state: format_status(matter.status, w) }
+    }
+}
+
+/// The public matters whose work ended on these days, each once. Most are among `moved`, and cost no statement.
+fn load_ended_works(tx: &mut Tx<'_>, ended: &[(MatterId, Day)], moved: &[ListedMatter]) -> Result<Vec<(Matter, Day)>> {
+    let mut known: Vec<Matter> = moved.iter().map(|row| row.matter.clone()).collect();
+    let missing: Vec<MatterId> =
+        ended.iter().map(|(id, _)| *id).filter(|id| known.iter().all(|matter| matter.id != *id)).collect();
+    known.extend(matter::list_by_ids(tx, &missing)?);
+    known.retain(|matter| matter.is_public() && matter.merged_into.is_none());
+
+    let take = |(id, day): &(MatterId, Day)| {
+        let at = known.iter().position(|matter| matter.id == *id)?;
+        Some((known.swap_remove(at), *day))
+    };
+    Ok(ended.iter().filter_map(take).collect())
 }
 
 /// The public news of a place.
@@ -52,7 +74,7 @@ impl WeeklyNews {
             None,
             OUTCOMES_PER_KIND_MAX,
         )?;
-        let (mut outcomes, mut told) = (Vec::new(), Vec::new());
+        let (mut outcomes, mut ended) = (Vec::new(), Vec::new());
         for part in [PromiseListSection::Kept, PromiseListSection::Dropped] {
             for row in list::list_page(
                 tx,
@@ -64,27 +86,21 @@ impl WeeklyNews {
             )? {
                 let one = row.promise;
                 let Some(day) = one.ended.filter(|day| *day >= from) else { continue };
-                let about = moved.iter().find(|row| Some(row.matter.id) == one.matter).map(|row| row.matter.to_title());
-                let is_finished = |row: &ListedMatter| {
-                    Some(row.matter.id) == one.matter && row.matter.is_small && row.matter.is_work_done()
-                };
-                let state = if one.is_fulfilled() && moved.iter().any(is_finished) {
-                    w.t("matter-word-build-done")
-                } else {
-                    w.enum_label(one.state)
-                };
-                let promised = w.t1("week-promised", "what", one.title().trim_end_matches(['。', '.']));
-                let own = one.to_title().ground;
-                let title = match about {
-                    Some(about) => {
-                        Title::new(w.t2("duty-about", "title", about.bare, "sentence", promised), own.max(about.ground))
+                match one.matter.filter(|_| !one.source.is_errand()) {
+                    Some(matter) => ended.push((matter, day)),
+                    None => {
+                        let promised = w.t1("week-promised", "what", one.title().trim_end_matches(['。', '.']));
+                        let title = w.format_title(&Title::new(promised, one.to_title().ground));
+                        outcomes.push(WeeklyOutcomeItem { day, title, state: w.enum_label(one.state) });
                     }
-                    None => Title::new(promised, own),
-                };
-                outcomes.push(WeeklyOutcomeItem { day, title: w.format_title(&title), state });
-                told.extend(one.matter);
+                }
             }
         }
+
+        let works = load_ended_works(tx, &ended, &moved)?;
+        let told: Vec<MatterId> = works.iter().map(|(matter, _)| matter.id).collect();
+        outcomes.splice(0..0, works.iter().map(|(matter, day)| WeeklyOutcomeItem::of_matter(matter, *day, w)));
+
         for (title, day) in inspection::list_recently_repaired_facilities(
             tx,
             id,
@@ -95,11 +111,7 @@ impl WeeklyNews {
         }
         for row in moved.iter().filter(|row| zone.local_day_of(row.moved_at) >= from && !told.contains(&row.matter.id))
         {
-            let (title, state) = (
-                row.matter.title.clone().unwrap_or_default(),
-                crate::lifecycle::matter::format_state_label(row.matter.plan, row.matter.stages, row.matter.ground, w),
-            );
-            outcomes.push(WeeklyOutcomeItem { day: zone.local_day_of(row.moved_at), title, state });
+            outcomes.push(WeeklyOutcomeItem::of_matter(&row.matter, zone.local_day_of(row.moved_at), w));
         }
         let own = ancestors.first().ok_or(Error::NotFound)?;
         let (name, home) = (own.name.clone(), format!("/p/{}", own.code));

@@ -24,6 +24,7 @@ work-kind-task_do = Do a task of the work plan
 work-kind-programme_close = Close a programme
 work-kind-report_publish = Read the draft and publish it
 work-kind-matter_talk = Bring people together to talk
+work-kind-matter_arrange = Arrange the work, or call a vote
 work-kind-matter_decide = Call a meeting to decide
 work-kind-matter_build = Carry out the decision
 work-kind-matter_manage = Arrange the upkeep

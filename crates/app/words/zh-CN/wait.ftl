@@ -24,6 +24,7 @@ work-kind-task_do = 落实工作方案任务
 work-kind-programme_close = 行动到期，写结果
 work-kind-report_publish = 草稿已写好，请审阅发布
 work-kind-matter_talk = 约大家商量
+work-kind-matter_arrange = 安排办理或提交表决
 work-kind-matter_decide = 召集会议议定
 work-kind-matter_build = 落实议定事项
 work-kind-matter_manage = 安排往后怎么管

@@ -146,6 +146,13 @@ pub struct Meeting {
     pub version: i64,
 }
 
+impl MeetingState {
+    /// Whether the meeting is still to be held or ended.
+    pub const fn is_ahead(self) -> bool {
+        matches!(self, Self::Draft | Self::Convened | Self::Open | Self::Postponed)
+    }
+}
+
 impl Meeting {
     /// Whether the meeting is convened or open.
     pub fn is_convened_or_open(&self) -> bool {

@@ -305,6 +305,8 @@ impl PublicNotice {
 pub struct PostedResolutionState {
     /// Whether the numbers changed after the text was written.
     pub outdated: bool,
+    /// Whether the committee agreed to an objection, and has not corrected the text since.
+    pub owes_correction: bool,
     pub is_overturned: bool,
 }
 
@@ -318,7 +320,8 @@ impl Waits for PublicNotice {
         };
         let on = |day| PostingOnDay { posting: self, day, is_reopened: resolution.is_overturned };
 
-        let mut waits = duty(PendingTaskKind::PostingCorrect).into_vec_if(resolution.outdated);
+        let must_correct = resolution.outdated || (resolution.owes_correction && !resolution.is_overturned);
+        let mut waits = duty(PendingTaskKind::PostingCorrect).into_vec_if(must_correct);
         if on(self.objections_until).allows(PostingStep::Object)
             && self.taken_down_on.is_none_or(|day| day <= self.objections_until)
         {

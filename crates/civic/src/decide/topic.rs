@@ -1,8 +1,10 @@
 //! A topic: a public matter opened for discussion, with its background and its options.
 
+use crate::decide::meeting::Meeting;
 use crate::decide::option::{OPTIONS_PER_TOPIC_MAX, TopicOption};
 use crate::id::{MatterId, NeedId, PlaceId, TopicId};
 use crate::intake::need::Need;
+use crate::lifecycle::matter::MatterStep;
 use crate::lifecycle::matter::{DecisionStageState, Matter, MatterRefusal};
 use crate::public::{Public, SearchListing};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
@@ -166,6 +168,39 @@ pub fn create_draft_topic(
     })
 }
 
+/// Ends a discussion that leads to no work. The reason stands on the matter's topic, or on a new one if none is open.
+pub fn end_discussion(
+    matter: &Matter,
+    (topics, meetings): (&[Topic], &[Meeting]),
+    reason: &str,
+    id: TopicId,
+    today: Day,
+) -> Result<(Topic, Matter), TopicRefusal> {
+    matter.check_step(MatterStep::EndDiscussion)?;
+    if meetings.iter().any(|meeting| meeting.state.is_ahead()) {
+        return Err(MatterRefusal::NotOnlyDiscussed.into());
+    }
+
+    let title = matter.title.clone().unwrap_or_default();
+    let topic = topics.iter().rfind(|topic| topic.state == TopicState::Open).cloned().unwrap_or_else(|| Topic {
+        id,
+        matter: matter.id,
+        need: None,
+        place: matter.place,
+        background: title.clone(),
+        title,
+        affected_households: None,
+        affected: String::new(),
+        state: TopicState::Open,
+        created: today,
+        opened: Some(today),
+        ended: None,
+        reason: None,
+        version: 1,
+    });
+    Ok((topic.abandon(reason, today)?, matter.close(0)?))
+}
+
 impl Topic {
     /// Edits a draft or an open topic. Text that was public stays in the history.
     pub fn edit(&self, form: &TopicForm<'_>) -> Result<Self, Vec<TopicRefusal>> {
@@ -267,7 +302,9 @@ impl Auditable for Topic {
 impl Public for Topic {
     fn public(&self) -> Option<SearchListing> {
         self.is_public().then(|| {
-            SearchListing::new_part_of_parent(self.matter).with_searchable_texts([&self.title, &self.background])
+            SearchListing::new_part_of_parent(self.matter)
+                .with_searchable_texts([&self.title, &self.background])
+                .with_searchable_texts(&self.reason)
         })
     }
 }

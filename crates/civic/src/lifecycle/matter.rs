@@ -7,6 +7,7 @@ use crate::id::{MatterId, PlaceId, ProgrammeId};
 use crate::intake::need::{AdoptionDecision, Need, NeedState};
 use crate::lifecycle::code::PublicNumber;
 use crate::lifecycle::picture::Picture;
+use crate::lifecycle::status::{MatterStatus, Phase};
 use crate::point::GeoPoint;
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use crate::record::public_parts::PublicPartKind;
@@ -117,6 +118,7 @@ pub struct Matter {
     pub programme: Option<ProgrammeId>,
     pub version: i64,
     pub ground: Ground,
+    pub status: MatterStatus,
 }
 
 refusals! {
@@ -145,6 +147,8 @@ refusals! {
         TooLate { at: DecisionStageState } => Conflict("refusal-matter-too-late").values(at),
         /// The matter was refused, given up or done.
         Ended => Conflict("refusal-matter-ended"),
+        /// Its discussion cannot end, because an answer, a meeting or work is still owed, or it has ended already.
+        NotOnlyDiscussed => Conflict("refusal-matter-not-only-discussed"),
         /// Some needs are still unanswered.
         Unanswered { needs: usize } => Conflict("refusal-matter-unanswered").values(needs),
     } wraps {
@@ -160,6 +164,7 @@ crate::steps! {
         if matter.merged_into.is_some() => Merged,
         if matter.plan == DecisionStageState::Closed => OutOfOrder { from: matter.plan, to: DecisionStageState::Deliberated };
     Propose(SayWeToo): if matter.plan >= DecisionStageState::Decided => TooLate { at: matter.plan };
+    EndDiscussion(PrepareTopic): if !matter.is_only_discussed() => NotOnlyDiscussed;
     Merge(HandleNeeds):
         if matter.merged_into.is_some() => MergedElsewhere,
         if matter.is_private() || matter.private_number.is_some() => Private,
@@ -193,6 +198,7 @@ pub fn create_matter_for_need(id: MatterId, place: PlaceId, today: Day) -> Matte
         version: 1,
         programme: None,
         ground: Ground::Holds,
+        status: MatterStatus::default(),
     }
 }
 
@@ -232,6 +238,13 @@ impl Matter {
     /// Whether the matter was triaged as private: a household's affair, a dispute or a complaint.
     pub fn is_private(&self) -> bool {
         self.number.is_none() && self.plan != DecisionStageState::Raised
+    }
+
+    fn is_only_discussed(&self) -> bool {
+        matches!(self.status.phase, Phase::ToDiscuss | Phase::ToDecide)
+            && DISCUSSION_STATES.contains(&self.plan)
+            && self.stages == StageStates::NONE_STARTED
+            && self.merged_into.is_none()
     }
 
     /// The id of the matter that this one was merged into, or else its own id. Merges never form chains; see
@@ -395,7 +408,13 @@ impl Waits for Matter {
             .find(|(_, state)| *state != StageState::Ahead);
         let kind = match (self.plan, furthest) {
             // Its promise, job or project holds the duty.
-            _ if self.is_small => return Vec::new(),
+            _ if self.is_small || progress.phase.has_failed() => return Vec::new(),
+            (DecisionStageState::Sorted | DecisionStageState::Answered, None) => match progress.phase {
+                Phase::ToDiscuss => PendingTaskKind::MatterTalk,
+                Phase::ToDecide if self.kind == MatterKind::Allocation => PendingTaskKind::MatterDecide,
+                Phase::ToDecide => PendingTaskKind::MatterArrange,
+                _ => return Vec::new(),
+            },
             (DecisionStageState::Topic, _) => PendingTaskKind::MatterTalk,
             (DecisionStageState::Deliberated, _) => PendingTaskKind::MatterDecide,
 

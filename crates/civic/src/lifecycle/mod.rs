@@ -6,4 +6,5 @@ pub mod matter;
 pub mod picture;
 pub mod privacy;
 pub mod result;
+pub mod status;
 pub mod work;

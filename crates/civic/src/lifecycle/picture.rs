@@ -80,6 +80,7 @@ impl Matter {
             stages: self.stages,
             is_small: self.is_small,
             ground: self.ground,
+            status: self.status,
             beneficiaries: self.beneficiaries.clone(),
             result_name: self.result_name.clone(),
             merged_into: self.merged_into,

@@ -2,12 +2,13 @@
 //! `docs/reference/results.md` says where each fact comes from.
 
 use super::matter::{DecisionStageState, Matter};
+use super::status::StatusFacts;
 use crate::build::project::{Project, ProjectState};
 use crate::build::workday::Workdays;
 use crate::decide::promise::source::PromiseSource;
 use crate::decide::promise::{Promise, PromiseState};
 use crate::id::{CaseId, OrganisationId};
-use crate::intake::need::{Need, NeedOutcome};
+use crate::intake::need::NeedOutcome;
 use crate::money::Fen;
 use crate::people::standing::StaffRole;
 use crate::str_enum;
@@ -28,17 +29,11 @@ str_enum! {
 pub struct Ending {
     pub outcome: Outcome,
     pub on: Day,
+    /// Whether the office said no before any work was planned.
+    pub is_refusal: bool,
 }
 
-/// The records that say whether a matter has ended.
-#[derive(Clone, Debug, Default)]
-pub struct EndingFacts {
-    pub needs: Vec<Need>,
-    pub promises: Vec<Promise>,
-    pub projects: Vec<Project>,
-}
-
-impl EndingFacts {
+impl StatusFacts {
     /// `None` while the matter is open. A private matter has no result.
     pub fn derive_ending(&self, matter: &Matter) -> Option<Ending> {
         if !matter.is_public() || matter.merged_into.is_some() {
@@ -48,12 +43,13 @@ impl EndingFacts {
         let work: Vec<&Promise> =
             self.promises.iter().filter(|promise| promise.is_work_of(matter, &self.needs)).collect();
         if matter.is_work_done() {
-            return Some(Ending { outcome: Outcome::Done, on: self.find_last_day_of_work(matter, &work) });
+            let on = self.find_last_day_of_work(matter, &work);
+            return Some(Ending { outcome: Outcome::Done, on, is_refusal: false });
         }
 
         let is_untouched = work.is_empty() && !self.projects.iter().any(Project::is_public);
         let day = if is_untouched { self.find_day_of_refusal(matter) } else { self.find_day_of_failure(&work) };
-        day.map(|on| Ending { outcome: Outcome::Failed, on })
+        day.map(|on| Ending { outcome: Outcome::Failed, on, is_refusal: is_untouched })
     }
 
     fn list_projects_in(&self, state: ProjectState) -> impl Iterator<Item = &Project> {
@@ -160,19 +156,6 @@ pub enum Verdict {
     },
 }
 
-/// A no that nobody has lifted. It never says whose it is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StandingNo {
-    /// A resident said "not yet", and no resident has confirmed since.
-    Resident,
-    /// Supervision found a fault, and has not passed the job since.
-    Supervision,
-    /// A fault that an evaluation found is not yet mended and rechecked.
-    Rectification,
-    /// An objection to the final account waits for its answer.
-    Objection,
-}
-
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PublishedCase {
     pub id: CaseId,
@@ -208,7 +191,6 @@ pub struct MatterResult {
     /// The households that benefit.
     pub households: Option<i64>,
     pub verdict: Verdict,
-    pub standing_no: Option<StandingNo>,
     pub case: Option<PublishedCase>,
 }
 

@@ -30,7 +30,7 @@ str_enum! {
         Certify = "certify",
         /// A resolution must be posted publicly.
         Post = "post",
-        /// A public notice shows outdated numbers after a recount and must be corrected.
+        /// A public notice must be corrected, after a recount or an objection.
         PostingCorrect = "posting_correct",
         /// A facility was reported broken and must be repaired.
         FaultMend = "fault_mend",
@@ -201,6 +201,8 @@ ProjectDecideAgain = "project_decide_again",
         ReportPublish = "report_publish",
         /// No meeting has discussed a topic yet.
         MatterTalk = "matter_talk",
+        /// People talked about a matter. It now needs a job, or a meeting if the sum calls for one.
+        MatterArrange = "matter_arrange",
         /// A matter was deliberated and is not decided.
         MatterDecide = "matter_decide",
         /// A published decision has not been carried out yet.
@@ -394,7 +396,7 @@ impl PendingTaskKind {
             Self::ProjectReview => Action::ReviewProject,
             Self::ProjectApprove => Action::ApproveProject,
             Self::TenderChoose | Self::TenderSign => Action::PlanProject,
-            Self::DoorstepDo => Action::KeepWorks,
+            Self::DoorstepDo | Self::MatterArrange => Action::KeepWorks,
             Self::DoorstepLook => Action::CheckAccount,
             Self::ProjectAccept => Action::AcceptWorks,
             Self::AcceptanceConfirm | Self::DefectRecheck => Action::ConfirmWorks,
@@ -504,6 +506,7 @@ impl PendingTaskKind {
     pub const fn effect_on_matter(self) -> TaskEffectOnMatter {
         match self {
             Self::MatterTalk
+            | Self::MatterArrange
             | Self::MatterDecide
             | Self::MatterBuild
             | Self::MatterManage

@@ -212,6 +212,14 @@ impl Inspection {
         })
     }
 
+    /// Nobody is coming for `work` after all, so a report that was answered with it waits for a new answer. Its day stays.
+    pub fn withdraw_answer(&self, work: &str) -> Option<Self> {
+        let names_work = self.answer.as_ref().is_some_and(|answer| answer.contains(work));
+        let reopened = Self { state: InspectionState::Open, answer: None, answered_on: None, ..self.clone() };
+
+        (self.state == InspectionState::Answered && names_work).then_some(reopened)
+    }
+
     /// Records that the defect was mended on the day `on`.
     pub fn mark_repaired(&self, answer: &str, on: Day, today: Day) -> Result<Self, InspectionRefusal> {
         self.close_with_state(InspectionState::Mended, answer, on, today)

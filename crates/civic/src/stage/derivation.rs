@@ -5,7 +5,7 @@ use crate::build::project::Project;
 use crate::decide::promise::source::PromiseSource;
 use crate::decide::promise::{Promise, PromiseState};
 use crate::evaluate::survey::SurveyState;
-use crate::intake::need::{Need, TriageDecision};
+use crate::intake::need::{Need, NeedOutcome, TriageDecision};
 use crate::lifecycle::matter::{DecisionStageState, Matter};
 use crate::time::Day;
 
@@ -37,7 +37,7 @@ impl MatterProgress {
             return matter.is_small && matter.kind == MatterKind::Works;
         }
 
-        // While people discuss how, a bare yes has begun nothing.
+        // While people discuss how, an earlier yes has begun nothing.
         let is_discussed = matter.goes_on_to_discussion(&self.needs);
         self.list_work(matter).any(|one| match one.source {
             PromiseSource::Answer if is_discussed => one.is_fulfilled(),
@@ -121,12 +121,20 @@ impl Matter {
 }
 
 impl Promise {
-    /// Whether keeping it does the matter itself. An errand from a talk does not, nor does "we will talk on Friday".
+    /// Whether keeping it does the matter itself. An errand from a talk does not, nor does a stored "we will talk on Friday".
     pub fn is_work_of(&self, matter: &Matter, needs: &[Need]) -> bool {
         match self.source {
             PromiseSource::Job(_) | PromiseSource::Resolution(_) => true,
-            PromiseSource::Answer => self.due.is_none() || !matter.goes_on_to_discussion(needs),
+            PromiseSource::Answer => {
+                self.due.is_none() || !matter.goes_on_to_discussion(needs) || has_yes_to_work(needs)
+            }
             PromiseSource::Point(_) | PromiseSource::Task(_) | PromiseSource::Difference(_) => false,
         }
     }
+}
+
+/// A merged need has no way of its own. Its yes meant a discussion if it got the same words as a need that is discussed.
+pub(crate) fn has_yes_to_work(needs: &[Need]) -> bool {
+    let with = |outcome| needs.iter().filter(move |need| need.outcome() == Some(outcome));
+    with(NeedOutcome::WillDo).any(|yes| with(NeedOutcome::Discuss).all(|discussed| discussed.reply != yes.reply))
 }

@@ -6,7 +6,6 @@
 
 mod derivation;
 mod kind;
-mod position;
 mod progress;
 
 use crate::id::{MatterId, WaiverId};
@@ -22,8 +21,8 @@ use crate::wait::never_waits;
 use crate::{refusals, str_enum, text};
 use uuid::Uuid;
 
+pub(crate) use derivation::has_yes_to_work;
 pub use kind::{ChangeKindRefusal, MatterKind};
-pub use position::MatterPosition;
 pub use progress::MatterProgress;
 
 /// Maximum length of the name on a waiver, in characters.

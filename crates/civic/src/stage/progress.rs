@@ -14,6 +14,7 @@ use crate::evaluate::survey::SurveyState;
 use crate::id::ProjectId;
 use crate::intake::need::Need;
 use crate::lifecycle::matter::{DecisionStageState, Matter};
+use crate::lifecycle::status::Phase;
 use crate::manage::facility::{Facility, FacilityState};
 use crate::money::Fen;
 use crate::share::case::CaseStudy;
@@ -42,6 +43,8 @@ pub struct MatterProgress {
     pub has_beneficiary_counts: bool,
     /// Whether a project of a small matter has come to need an approval or offers.
     pub has_outgrown_band: bool,
+    /// As it is stored. The matter that a write holds may be older.
+    pub phase: Phase,
 }
 
 impl MatterProgress {

@@ -725,7 +725,6 @@ impl<'w> ScenarioRunner<'w, '_> {
                 course.triage_first_need(self.book, self.day_after_start(1), TriageDecision::AtOnce)?;
                 course.merge_duplicates(self.book, self.day_after_start(1))?;
                 course.answer_needs(self.book, self.day_after_start(3), ReplyKind::Yes)?;
-                course.close_matter(self.book, self.day_after_start(10))?;
                 course.name_result(self.book, &self.story.result_names.of_quick_fix);
             }
             MatterScenario::Heard(said) => {
@@ -984,7 +983,9 @@ impl<'w> ScenarioRunner<'w, '_> {
             MatterScenario::Closed(body) => {
                 let (mut course, _) = self.run_until_resolution_disclosed(body)?;
                 let (latest, _) = course.advance_clock_to(self.world.when.days_ago(1), 9, 0);
-                course.close_matter(self.book, self.world.when.zone.local_day_of(latest))?;
+                let day = self.world.when.zone.local_day_of(latest);
+                course.close_matter(self.book, day)?;
+                past::mark_open_promises_kept(self.book, &mut course, day);
             }
             MatterScenario::Own(body) => {
                 let on = self.day_after_start(3);

@@ -200,7 +200,7 @@ impl<'w> ScenarioRunner<'w, '_> {
 
 /// Has the committee report the matter's open promises as done. The store created the promises, so this step reads them
 /// from the database.
-fn mark_open_promises_kept(book: &mut WriteQueue, course: &mut MatterSimulation<'_>, on: Day) {
+pub(super) fn mark_open_promises_kept(book: &mut WriteQueue, course: &mut MatterSimulation<'_>, on: Day) {
     let (at, today) = course.advance_clock_to(on, 16, 0);
     let (matter, actor, draw) = (course.matter.id, course.committee_actor(), book.draw.fork_and_advance());
     book.queue_unaudited_write(move |tx| {

@@ -5,6 +5,7 @@ use crate::encrypted::Binding;
 use crate::entity::{self, Entity, entity_table};
 use crate::lifecycle::matter::get_township_and_village;
 use crate::lifecycle::matter_parts::matter_sql;
+use crate::lifecycle::status::read_status;
 use crate::people::consent;
 use crate::people::place::read_short_name;
 use crate::record::entry::erase_field_salt;
@@ -14,6 +15,7 @@ use civic::intake::answer::AnswerDelivery;
 use civic::intake::need::{self as law, Need, NeedRefusal, NeedState, NewNeedInput, ReplyDeadline, TriageDecision};
 use civic::intake::referral::TicketId;
 use civic::lifecycle::code::ReceiptCode;
+use civic::lifecycle::status::MatterStatus;
 use civic::people::consent::{Consent, ConsentKind};
 use civic::people::standing::StaffRole;
 use civic::point::GeoPoint;
@@ -211,13 +213,20 @@ pub struct ListedNeed {
     pub title: Option<String>,
     /// The public number of the need's matter, once it has one.
     pub number: Option<String>,
+    pub status: MatterStatus,
 }
 
 impl FromRow for ListedNeed {
     const TABLE: &'static str = "need";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
         let need = Need::from_row(row)?;
-        Ok(Self { need, place_name: read_short_name(row)?, title: row.get()?, number: row.get()? })
+        Ok(Self {
+            need,
+            place_name: read_short_name(row)?,
+            title: row.get()?,
+            number: row.get()?,
+            status: read_status(row)?,
+        })
     }
 }
 
@@ -254,8 +263,10 @@ pub fn list_open(
     });
     let [first, second, third, fourth, fifth] = which.state_params();
     tx.fetch_all(
-        sql!(Need, "SELECT {n}, p.name, m.title, m.number FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
+        sql!(Need, "SELECT {n}, p.name, m.title, m.number, s.phase, s.caveat, s.open_stage
+             FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
                  JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
+                 JOIN matter s ON s.county_id = n.county_id AND s.id = COALESCE(m.merged_into, m.id)
              WHERE n.county_id = $1 AND (n.place_id = $2 OR n.village_id = $2 OR n.township_id = $2) AND n.desk = 'village'
                  AND n.state IN ($3, $9, $10, $11, $12) AND (CAST($4 AS TEXT) IS NULL OR n.sorting = $4)
                  AND ($5 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel'))
@@ -287,8 +298,10 @@ pub fn list_ended(
         let (township, village) = get_township_and_village(tx, which.place)?;
         if village == Some(which.place) {
             return tx.fetch_all(
-                sql!(Need, "SELECT {n}, p.name, m.title, m.number FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
+                sql!(Need, "SELECT {n}, p.name, m.title, m.number, s.phase, s.caveat, s.open_stage
+                     FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
                          JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
+                         JOIN matter s ON s.county_id = n.county_id AND s.id = COALESCE(m.merged_into, m.id)
                      WHERE n.county_id = $1 AND n.village_id = $2 AND n.state = $3 AND n.state NOT IN ('raised', 'sorted', 'merged')
                          AND n.desk = 'village' AND (CAST($4 AS TEXT) IS NULL OR n.sorting = $4)
                          AND ($5 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel', 'household')) AND n.id < $6
@@ -299,8 +312,10 @@ pub fn list_ended(
         }
         if township == Some(which.place) {
             return tx.fetch_all(
-                sql!(Need, "SELECT {n}, p.name, m.title, m.number FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
+                sql!(Need, "SELECT {n}, p.name, m.title, m.number, s.phase, s.caveat, s.open_stage
+                     FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
                          JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
+                         JOIN matter s ON s.county_id = n.county_id AND s.id = COALESCE(m.merged_into, m.id)
                      WHERE n.county_id = $1 AND n.township_id = $2 AND n.state = $3 AND n.state NOT IN ('raised', 'sorted', 'merged')
                          AND n.desk = 'village' AND (CAST($4 AS TEXT) IS NULL OR n.sorting = $4)
                          AND ($5 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel', 'household')) AND n.id < $6
@@ -312,8 +327,10 @@ pub fn list_ended(
     }
     let [first, second, third, fourth, fifth] = which.state_params();
     tx.fetch_all(
-        sql!(Need, "SELECT {n}, p.name, m.title, m.number FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
+        sql!(Need, "SELECT {n}, p.name, m.title, m.number, s.phase, s.caveat, s.open_stage
+             FROM need n JOIN place p ON p.county_id = n.county_id AND p.id = n.place_id
                  JOIN matter m ON m.county_id = n.county_id AND m.id = n.matter_id
+                 JOIN matter s ON s.county_id = n.county_id AND s.id = COALESCE(m.merged_into, m.id)
              WHERE n.county_id = $1 AND (n.place_id = $2 OR n.village_id = $2 OR n.township_id = $2) AND n.desk = 'village'
                  AND n.state IN ($3, $8, $9, $10, $11) AND (CAST($4 AS TEXT) IS NULL OR n.sorting = $4)
                  AND ($5 OR n.sorting IS NULL OR n.sorting NOT IN ('mediation', 'legal_channel', 'household')) AND n.id < $6

@@ -1,5 +1,6 @@
 //! Queries for matters, their public lists and their precomputed counts.
 
+use super::matter_counts::move_count;
 use crate::entity::{self, Entity, entity_table};
 use crate::{FromRow, Result, RowReader, Tx, UnitOfWork, args, sql, wait};
 use civic::decide::promise::Promise;
@@ -9,6 +10,7 @@ use civic::id::{FileId, MatterId, PlaceId};
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::{Category, DISCUSSION_STATES, DecisionStageState, Matter};
 use civic::lifecycle::picture::Picture;
+use civic::lifecycle::status::{MatterStatus, Phase};
 use civic::people::place::shorten_place_name;
 use civic::people::place::{Place, PlaceLevel, find_village};
 use civic::point::GeoPoint;
@@ -76,6 +78,11 @@ entity_table! {
         ground: fixed as token,
         beneficiaries: mutable,
         result_name: mutable,
+        status: {
+            phase: fixed as token = one.status.phase.as_str(),
+            caveat: fixed as token_or_none = one.status.caveat.map(StrEnum::as_str),
+            open_stage: fixed as token_or_none = one.status.stage.map(StrEnum::as_str),
+        } => MatterStatus { phase, caveat, stage: open_stage },
         private_number: {
             private_number: mutable -> Option<String> = one.private_number.as_ref().map(ToString::to_string),
         } => private_number.map(|n| PublicNumber::parse(&n).map_err(|_| row.corrupt_error())).transpose()?,
@@ -91,27 +98,20 @@ impl Entity for Matter {
     fn put(&self, tx: &mut Tx<'_>, now: Timestamp) -> Result<()> {
         let (township, village) = get_township_and_village(tx, self.place)?;
         entity::insert(tx, self, args![township, village, now])?;
-        if let Some(now) = states_counted_under(self) {
-            adjust_counts(tx, self, now, 1)?;
-        }
-        Ok(())
+        move_count(tx, None, self)
     }
 
     fn change(&self, tx: &mut Tx<'_>, now: Timestamp) -> Result<()> {
         // A matter's place changes only within one village, so its township and village columns stay valid.
         let old = tx.get(self.id)?;
-        let (before, after) = (states_counted_under(&old), states_counted_under(self));
         entity::update(tx, self)?;
         crate::intake::need_count::update_counts_on_matter_change(tx, &old, self)?;
         touch_last_activity(tx, self.id, now)?;
-        if before != after || old.place != self.place {
-            for (matter, states, more) in [(&old, before, -1), (self, after, 1)] {
-                if let Some(states) = states {
-                    adjust_counts(tx, matter, states, more)?;
-                }
-            }
-        }
-        Ok(())
+        move_count(tx, Some(&old), &Self { status: old.status, ..self.clone() })?;
+
+        // No entry names the survivor of a merge that is taken back.
+        let left = old.merged_into.filter(|_| self.merged_into.is_none());
+        left.map_or(Ok(()), |survivor| super::status::store_columns(tx, survivor).map(drop))
     }
 
     fn cascade(&self, uow: &mut UnitOfWork<'_, '_>, verb: AuditVerb) -> Result<()> {
@@ -120,6 +120,9 @@ impl Entity for Matter {
             crate::decide::promise::source::sync_promises_with_matter(uow, self, verb)?;
         }
         if let Some(survivor) = self.merged_into {
+            if verb == AuditVerb::Merge {
+                crate::decide::promise::source::join_promises_after_merge(uow, survivor)?;
+            }
             crate::decide::promise::waits::refresh_pending_tasks_of_needs(uow.tx, survivor)?;
             uow.follow_grounds(survivor)?;
             crate::effect::refresh_own_tasks_of_matter(uow.tx, survivor)?;
@@ -130,6 +133,10 @@ impl Entity for Matter {
                 sql!("SELECT id FROM resolution WHERE county_id = $1 AND matter_id = $2 LIMIT 10000"),
                 self.id,
             )?;
+        }
+
+        if self.plan != DecisionStageState::Raised {
+            uow.stale_statuses.insert(self.id);
         }
 
         let awaits_gate = self.plan == DecisionStageState::Disclosed && self.kind != MatterKind::Works;
@@ -246,13 +253,13 @@ pub enum ProgressFilter<'a> {
     Plans(&'a [DecisionStageState]),
     /// Matters in which this stage is open or done.
     In(Stage),
-    /// Matters that people still discuss, and in which no work has begun.
+    /// Open matters on which nothing is decided yet.
     Discussed,
-    /// Matters whose work is done.
+    /// Matters whose status is completed.
     Finished,
-    /// Matters that are under way.
+    /// Matters with an open status.
     Open,
-    /// Matters that are under way, and count in this stage (`MatterPosition::open_stage`).
+    /// Matters that count in this stage (`MatterStatus::stage`).
     OpenIn(Stage),
 }
 
@@ -269,17 +276,20 @@ impl ProgressFilter<'_> {
 
     /// The accepted states as one comma-delimited string, so that one SQL statement serves every filter. A lone comma
     /// means no filter.
-    pub(super) fn to_sql_param(self, counts: &MatterCounts) -> String {
+    pub(super) fn to_sql_param(self) -> String {
         let at = |stage: &Stage, states: &[StageState]| -> String {
             states.iter().map(|state| format!("{}.{},", stage.as_str(), state.as_str())).collect()
         };
         let words: String = match self {
             Self::Anywhere | Self::In(Stage::Decide) => String::new(),
             Self::Plans(plans) => plans.iter().map(|plan| format!("{},", plan.as_str())).collect(),
-            Self::Discussed => DISCUSSION_STATES.iter().map(|plan| format!("{}.ahead,", plan.as_str())).collect(),
-            Self::Finished => at(&Stage::Build, &[StageState::Done]),
+            Self::Discussed => DISCUSSION_STATES.iter().map(|plan| format!("{}.decide,", plan.as_str())).collect(),
+            Self::Finished => format!("{},", Phase::Completed.as_str()),
             Self::In(stage) => at(&stage, &[StageState::Open, StageState::Done]),
-            Self::Open | Self::OpenIn(_) => counts.spell_matching(self),
+            Self::Open => {
+                Phase::ALL.iter().filter(|phase| phase.is_open()).map(|phase| format!("{},", phase.as_str())).collect()
+            }
+            Self::OpenIn(stage) => format!("{},", stage.as_str()),
         };
         format!(",{words}")
     }
@@ -308,7 +318,7 @@ pub fn list_public(
     if rows_max == 0 {
         return Ok(Vec::new());
     }
-    let states = far.to_sql_param(&counts.unwrap_or_default());
+    let states = far.to_sql_param();
     let any = states == ",";
     let category = category.map(StrEnum::as_str);
     let page = super::matter_few::MatterPage { states: &states, category, after_moved_at: at, after_id: id, rows_max };
@@ -329,7 +339,7 @@ pub fn list_public(
         PlaceListScope::County => tx.fetch_all(
             sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.number IS NOT NULL AND m.merged_into IS NULL AND (m.moved_at, m.id) < ($2, $3)
-                   AND ($4 OR COALESCE(CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
+                   AND ($4 OR COALESCE(CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%' OR CAST($5 AS TEXT) LIKE '%,' || m.phase || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,build.' || m.build || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,manage.' || m.manage || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,evaluate.' || m.evaluate || ',%'
@@ -343,7 +353,7 @@ pub fn list_public(
             sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.township_id = $8 AND m.number IS NOT NULL AND m.merged_into IS NULL
                    AND (m.moved_at, m.id) < ($2, $3)
-                   AND ($4 OR COALESCE(CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
+                   AND ($4 OR COALESCE(CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%' OR CAST($5 AS TEXT) LIKE '%,' || m.phase || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,build.' || m.build || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,manage.' || m.manage || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,evaluate.' || m.evaluate || ',%'
@@ -357,7 +367,7 @@ pub fn list_public(
             sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.village_id = $8 AND m.number IS NOT NULL AND m.merged_into IS NULL
                    AND (m.moved_at, m.id) < ($2, $3)
-                   AND ($4 OR COALESCE(CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
+                   AND ($4 OR COALESCE(CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%' OR CAST($5 AS TEXT) LIKE '%,' || m.phase || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,build.' || m.build || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,manage.' || m.manage || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,evaluate.' || m.evaluate || ',%'
@@ -371,7 +381,7 @@ pub fn list_public(
             sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
                  WHERE m.county_id = $1 AND m.place_id IN ($8, $9) AND m.number IS NOT NULL AND m.merged_into IS NULL
                    AND (m.moved_at, m.id) < ($2, $3)
-                   AND ($4 OR COALESCE(CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%'
+                   AND ($4 OR COALESCE(CAST($5 AS TEXT) LIKE '%,' || m.plan || ',%' OR CAST($5 AS TEXT) LIKE '%,' || m.phase || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,build.' || m.build || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,manage.' || m.manage || ',%'
                      OR CAST($5 AS TEXT) LIKE '%,evaluate.' || m.evaluate || ',%'
@@ -411,44 +421,6 @@ pub fn touch_last_activity(tx: &mut Tx<'_>, id: MatterId, now: Timestamp) -> Res
         args![id, now],
     )?;
     if in_attic { crate::attic::unarchive_matter(tx, id) } else { Ok(()) }
-}
-
-/// The combination of states under which a matter appears in the precomputed counts; `None` if no list shows it.
-fn states_counted_under(matter: &Matter) -> Option<(DecisionStageState, StageStates)> {
-    (matter.number.is_some() && matter.merged_into.is_none()).then_some((matter.plan, matter.stages))
-}
-
-/// Adds `more` to the count of these states at the matter's place and all its ancestors.
-pub(crate) fn adjust_counts(
-    tx: &mut Tx<'_>,
-    matter: &Matter,
-    (plan, stages): (DecisionStageState, StageStates),
-    more: i64,
-) -> Result<()> {
-    let (township, village) = get_township_and_village(tx, matter.place)?;
-    let above = [Some(tx.county().uuid()), township.map(|id| id.uuid()), village.map(|id| id.uuid())];
-    let above = above.into_iter().flatten().map(|within| (within, true));
-    for (within, whole) in above.chain([(matter.place.uuid(), false)]) {
-        tx.execute(
-            sql!(
-                "INSERT INTO matter_count (county_id, within_id, whole, plan, build, manage, evaluate, share, n)
-                 VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
-                 ON CONFLICT (county_id, within_id, whole, plan, build, manage, evaluate, share)
-                 DO UPDATE SET n = matter_count.n + excluded.n"
-            ),
-            args![
-                within,
-                whole,
-                plan.as_str(),
-                stages.build.as_str(),
-                stages.manage.as_str(),
-                stages.evaluate.as_str(),
-                stages.share.as_str(),
-                more
-            ],
-        )?;
-    }
-    Ok(())
 }
 
 /// Moves a matter within its village, with its topics and promises.

@@ -1,72 +1,121 @@
 //! The precomputed numbers of public matters, by place and state.
 
-use super::matter::{PlaceListScope, ProgressFilter, read_stages};
+use super::matter::{PlaceListScope, ProgressFilter, get_township_and_village, read_stages};
 use crate::{FromRow, Result, RowReader, RowWithExtraColumn, Tx, args, sql};
 use civic::id::PlaceId;
-use civic::lifecycle::matter::DISCUSSION_STATES;
-use civic::stage::{MatterPosition, Stage, StageState, StageStates};
+use civic::lifecycle::matter::{DISCUSSION_STATES, DecisionStageState, Matter};
+use civic::lifecycle::status::Phase;
+use civic::stage::{Stage, StageState, StageStates};
 use civic::token::StrEnum;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-/// Reads the columns `plan` to `share`, and whether the matter failed.
-pub(crate) fn read_position(row: &mut RowReader<'_>) -> Result<MatterPosition> {
-    Ok(MatterPosition { plan: row.get_enum()?, stages: read_stages(row)?, has_failed: row.get()? })
+/// The states by which matters are counted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct CountKey {
+    plan: DecisionStageState,
+    stages: StageStates,
+    phase: Phase,
+    stage: Option<Stage>,
+}
+
+impl CountKey {
+    /// `None` if no list shows the matter.
+    fn of_matter(matter: &Matter) -> Option<Self> {
+        let Matter { plan, stages, status, .. } = *matter;
+        let is_listed = matter.is_public() && matter.merged_into.is_none();
+        is_listed.then_some(Self { plan, stages, phase: status.phase, stage: status.stage })
+    }
+
+    fn passes(self, filter: ProgressFilter<'_>) -> bool {
+        match filter {
+            ProgressFilter::Anywhere | ProgressFilter::In(Stage::Decide) => true,
+            ProgressFilter::Plans(plans) => plans.contains(&self.plan),
+            ProgressFilter::Discussed => DISCUSSION_STATES.contains(&self.plan) && self.stage == Some(Stage::Decide),
+            ProgressFilter::Finished => self.phase == Phase::Completed,
+            ProgressFilter::In(stage) => self.stages.get(stage) != StageState::Ahead,
+            ProgressFilter::Open => self.phase.is_open(),
+            ProgressFilter::OpenIn(stage) => self.stage == Some(stage),
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct PositionCount {
-    position: MatterPosition,
+struct CountRow {
+    key: CountKey,
     n: i64,
 }
 
-impl FromRow for PositionCount {
-    const TABLE: &'static str = "matter_count";
+impl FromRow for CountRow {
+    const TABLE: &'static str = "status_count";
+
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        Ok(Self { position: read_position(row)?, n: row.get()? })
+        let key = CountKey {
+            plan: row.get_enum()?,
+            stages: read_stages(row)?,
+            phase: row.get_enum()?,
+            stage: row.get_enum_or_none()?,
+        };
+        Ok(Self { key, n: row.get()? })
     }
 }
 
-/// The number of public matters in each position.
+/// The number of public matters in each combination of states.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct MatterCounts(Vec<PositionCount>);
+pub struct MatterCounts(Vec<CountRow>);
 
 impl MatterCounts {
-    /// `matter_count` knows no outcome, so a failed matter is taken from the count of those with its states.
-    fn add(&mut self, count: PositionCount) {
-        self.0.push(count);
-        if count.position.has_failed {
-            self.0
-                .push(PositionCount { position: MatterPosition { has_failed: false, ..count.position }, n: -count.n });
+    pub fn count_matching(&self, filter: ProgressFilter<'_>) -> i64 {
+        self.0.iter().filter(|row| row.key.passes(filter)).map(|row| row.n).sum()
+    }
+}
+
+/// Takes a matter from the count of its old states and place, if it had any, to that of its new ones.
+pub(super) fn move_count(tx: &mut Tx<'_>, before: Option<&Matter>, after: &Matter) -> Result<()> {
+    let locate = |matter: &Matter| CountKey::of_matter(matter).map(|key| (matter.place, key));
+    let (from, to) = (before.and_then(locate), locate(after));
+
+    for (counted, change) in [(from, -1), (to, 1)] {
+        if let Some((place, key)) = counted.filter(|_| from != to) {
+            add_to_count(tx, place, key, change)?;
         }
     }
+    Ok(())
+}
 
-    fn list_matching(&self, filter: ProgressFilter<'_>) -> impl Iterator<Item = &PositionCount> {
-        self.0.iter().filter(move |PositionCount { position, .. }| match filter {
-            ProgressFilter::Anywhere | ProgressFilter::In(Stage::Decide) => true,
-            ProgressFilter::Plans(plans) => plans.contains(&position.plan),
-            ProgressFilter::Discussed => {
-                DISCUSSION_STATES.contains(&position.plan) && position.stages.build == StageState::Ahead
-            }
-            ProgressFilter::Finished => position.stages.build == StageState::Done,
-            ProgressFilter::In(stage) => matches!(position.stages.get(stage), StageState::Open | StageState::Done),
-            ProgressFilter::Open => position.open_stage().is_some(),
-            ProgressFilter::OpenIn(stage) => position.open_stage() == Some(stage),
-        })
-    }
+/// Takes a matter out of its counts, or adds it, while its place gets other ancestors.
+pub(crate) fn count_matter(tx: &mut Tx<'_>, matter: &Matter, change: i64) -> Result<()> {
+    CountKey::of_matter(matter).map_or(Ok(()), |key| add_to_count(tx, matter.place, key, change))
+}
 
-    pub fn count_matching(&self, filter: ProgressFilter<'_>) -> i64 {
-        self.list_matching(filter).map(|count| count.n).sum()
-    }
+/// Counts at the place and at all its ancestors.
+fn add_to_count(tx: &mut Tx<'_>, place: PlaceId, key: CountKey, change: i64) -> Result<()> {
+    let (township, village) = get_township_and_village(tx, place)?;
+    let above = [Some(tx.county().uuid()), township.map(|id| id.uuid()), village.map(|id| id.uuid())];
+    let above = above.into_iter().flatten().map(|within| (within, true));
 
-    /// The positions that pass the filter, as `matter_few` spells them. So no statement repeats the rule of `civic`.
-    pub(super) fn spell_matching(&self, filter: ProgressFilter<'_>) -> String {
-        let spell = |PositionCount { position, .. }: &PositionCount| {
-            let StageStates { build, manage, evaluate, share } = position.stages;
-            let states = [build, manage, evaluate, share].map(StrEnum::as_str).concat();
-            format!("{}{states}{},", position.plan.as_str(), if position.has_failed { "failed" } else { "" })
-        };
-        self.list_matching(filter).map(spell).collect::<BTreeSet<_>>().into_iter().collect()
+    for (within, whole) in above.chain([(place.uuid(), false)]) {
+        tx.execute(
+            sql!(
+                "INSERT INTO status_count (county_id, within_id, whole, plan, build, manage, evaluate, share, phase, open_stage, n)
+                 VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)
+                 ON CONFLICT (county_id, within_id, whole, plan, build, manage, evaluate, share, phase, open_stage)
+                 DO UPDATE SET n = status_count.n + excluded.n"
+            ),
+            args![
+                within,
+                whole,
+                key.plan.as_str(),
+                key.stages.build.as_str(),
+                key.stages.manage.as_str(),
+                key.stages.evaluate.as_str(),
+                key.stages.share.as_str(),
+                key.phase.as_str(),
+                key.stage.map(StrEnum::as_str).unwrap_or_default(),
+                change
+            ],
+        )?;
     }
+    Ok(())
 }
 
 /// Counts the public matters in a scope by state. The counts are precomputed, so a county with twenty thousand matters
@@ -84,43 +133,29 @@ pub fn count_by_state(tx: &mut Tx<'_>, within: PlaceListScope) -> Result<MatterC
     };
     let is_whole = !matches!(within, PlaceListScope::Near(..));
 
-    let rows: Vec<PositionCount> = tx.fetch_whole(
+    let rows = tx.fetch_whole(
         sql!(
-            "SELECT plan, build, manage, evaluate, share, FALSE, n FROM matter_count
-                 WHERE county_id = $1 AND within_id IN ($2, $3) AND whole = $4 AND n > 0
-             UNION ALL SELECT plan, build, manage, evaluate, share, TRUE, COUNT(*) FROM matter
-                 WHERE county_id = $1 AND outcome = 'failed' AND village_id = $3 AND ($4 OR place_id IN ($2, $3)) GROUP BY 1, 2, 3, 4, 5
-             UNION ALL SELECT plan, build, manage, evaluate, share, TRUE, COUNT(*) FROM matter
-                 WHERE county_id = $1 AND outcome = 'failed' AND $5 AND $2 IN (county_id, township_id) GROUP BY 1, 2, 3, 4, 5
-             LIMIT 5000"
+            "SELECT plan, build, manage, evaluate, share, phase, NULLIF(open_stage, ''), n FROM status_count
+             WHERE county_id = $1 AND within_id IN ($2, $3) AND whole = $4 AND n > 0 LIMIT 5000"
         ),
-        args![own, village.unwrap_or(own), is_whole, village.is_none()],
+        args![own, village.unwrap_or(own), is_whole],
     )?;
-
-    let mut counts = MatterCounts::default();
-    for row in rows {
-        counts.add(row);
-    }
-    Ok(counts)
+    Ok(MatterCounts(rows))
 }
 
 /// Like `count_by_state`, for each township or village directly below `parent`.
 pub fn count_by_child(tx: &mut Tx<'_>, parent: PlaceId) -> Result<BTreeMap<PlaceId, MatterCounts>> {
-    let rows: Vec<RowWithExtraColumn<PositionCount, PlaceId>> = tx.fetch_whole(
+    let rows: Vec<RowWithExtraColumn<CountRow, PlaceId>> = tx.fetch_whole(
         sql!(
-            "SELECT c.plan, c.build, c.manage, c.evaluate, c.share, FALSE, c.n, p.id FROM place p CROSS JOIN matter_count c
-                 WHERE p.county_id = $1 AND p.parent_id = $2 AND c.county_id = $1 AND c.within_id = p.id AND c.whole AND c.n > 0
-             UNION ALL SELECT m.plan, m.build, m.manage, m.evaluate, m.share, TRUE, COUNT(*), p.id FROM matter m CROSS JOIN place p
-                 WHERE m.county_id = $1 AND m.outcome = 'failed' AND p.county_id = $1 AND p.id IN (m.village_id, m.township_id) AND p.parent_id = $2
-                 GROUP BY 1, 2, 3, 4, 5, 8
-             LIMIT 200000"
+            "SELECT c.plan, c.build, c.manage, c.evaluate, c.share, c.phase, NULLIF(c.open_stage, ''), c.n, p.id FROM place p CROSS JOIN status_count c
+             WHERE p.county_id = $1 AND p.parent_id = $2 AND c.county_id = $1 AND c.within_id = p.id AND c.whole AND c.n > 0 LIMIT 200000"
         ),
         args![parent],
     )?;
 
     let mut counts = BTreeMap::<PlaceId, MatterCounts>::new();
     for RowWithExtraColumn(row, place) in rows {
-        counts.entry(place).or_default().add(row);
+        counts.entry(place).or_default().0.push(row);
     }
     Ok(counts)
 }

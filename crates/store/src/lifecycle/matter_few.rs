@@ -30,45 +30,67 @@ pub(super) fn list_by_partial_index(
     far: ProgressFilter<'_>,
     page: MatterPage<'_>,
 ) -> Result<Option<Vec<ListedMatter>>> {
-    let current = match far {
-        ProgressFilter::Plans(plans) => {
-            !plans.contains(&DecisionStageState::Raised) && !plans.contains(&DecisionStageState::Closed)
-        }
-        _ => matches!(far, ProgressFilter::Open | ProgressFilter::OpenIn(_) | ProgressFilter::Discussed),
+    let (township, village, hamlet) = match within {
+        PlaceListScope::County => (None, None, None),
+        PlaceListScope::Township(place) => (Some(place), None, None),
+        PlaceListScope::Village(village) => (None, Some(village), None),
+        PlaceListScope::Near(hamlet, village) => (None, Some(village), Some(hamlet)),
     };
-    let township = match within {
-        PlaceListScope::County => None,
-        PlaceListScope::Township(place) => Some(place),
-        PlaceListScope::Village(_) | PlaceListScope::Near(..) if !current => return Ok(None),
-        PlaceListScope::Village(village) => {
-            return list_current_in_village(tx, village, None, page).map(Some);
-        }
-        PlaceListScope::Near(hamlet, village) => {
-            return list_current_in_village(tx, village, Some(hamlet), page).map(Some);
-        }
+    let is_current = |plans: &[DecisionStageState]| {
+        !plans.contains(&DecisionStageState::Raised) && !plans.contains(&DecisionStageState::Closed)
     };
-    match far {
-        ProgressFilter::Anywhere | ProgressFilter::Finished | ProgressFilter::In(Stage::Decide) => Ok(None),
+
+    let rows = match (far, village) {
+        (ProgressFilter::Open | ProgressFilter::OpenIn(_) | ProgressFilter::Discussed, Some(village)) => {
+            list_counted_in_village(tx, village, hamlet, page)
+        }
+        (ProgressFilter::Open | ProgressFilter::OpenIn(_) | ProgressFilter::Discussed, None) => {
+            list_counted(tx, township, page)
+        }
+        (ProgressFilter::Plans(plans), Some(village)) if is_current(plans) => {
+            list_current_in_village(tx, village, hamlet, page)
+        }
         // The county-wide list for a single state has its own index.
-        ProgressFilter::Plans([_]) if township.is_none() => Ok(None),
-        ProgressFilter::Plans(_) if !current => Ok(None),
-        ProgressFilter::Plans(_) | ProgressFilter::Discussed | ProgressFilter::OpenIn(Stage::Decide) => {
-            list_unclosed(tx, township, page).map(Some)
-        }
-        ProgressFilter::In(stage) => list_in_stage(tx, township, stage, page).map(Some),
-        ProgressFilter::OpenIn(_) => list_in_progress(tx, township, page, true).map(Some),
-        ProgressFilter::Open => list_open(tx, township, page).map(Some),
-    }
+        (ProgressFilter::Plans([_]), None) if township.is_none() => return Ok(None),
+        (ProgressFilter::Plans(plans), None) if is_current(plans) => list_unclosed(tx, township, page),
+        (ProgressFilter::In(stage), None) if stage != Stage::Decide => list_in_stage(tx, township, stage, page),
+        _ => return Ok(None),
+    };
+    rows.map(Some)
 }
 
-/// Above the village no index holds all open matters, so this merges the pages of two. They must not overlap, because a
-/// list's total adds up its statements.
-fn list_open(tx: &mut Tx<'_>, township: Option<PlaceId>, page: MatterPage<'_>) -> Result<Vec<ListedMatter>> {
-    let mut rows = list_unclosed(tx, township, page)?;
-    rows.extend(list_in_progress(tx, township, page, false)?);
+/// Lists the matters that count in a stage, through the index `matter_in_stage`.
+fn list_counted(tx: &mut Tx<'_>, township: Option<PlaceId>, page: MatterPage<'_>) -> Result<Vec<ListedMatter>> {
+    tx.fetch_all(
+        sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
+             WHERE m.county_id = $1 AND m.open_stage IS NOT NULL AND (m.moved_at, m.id) < ($2, $3) AND ($4 OR m.township_id = $5)
+               AND COALESCE(CAST($8 AS TEXT) LIKE '%,' || m.phase || ',%' OR CAST($8 AS TEXT) LIKE '%,' || m.open_stage || ',%'
+                   OR CAST($8 AS TEXT) LIKE '%,' || m.plan || '.' || m.open_stage || ',%', FALSE)
+               AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
+             ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
+        ),
+        args![page.after_moved_at, page.after_id, township.is_none(), township, page.rows_max, page.category, page.states],
+    )
+}
 
-    rows.sort_by_key(|row| std::cmp::Reverse((row.moved_at, row.matter.id)));
-    Ok(rows.into_iter().take(usize::try_from(page.rows_max).unwrap_or(usize::MAX)).collect())
+/// Like `list_counted`, through the index `matter_village_in_stage`.
+fn list_counted_in_village(
+    tx: &mut Tx<'_>,
+    village: PlaceId,
+    hamlet: Option<PlaceId>,
+    page: MatterPage<'_>,
+) -> Result<Vec<ListedMatter>> {
+    tx.fetch_all(
+        sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
+             WHERE m.county_id = $1 AND m.village_id = $4 AND m.open_stage IS NOT NULL AND (m.moved_at, m.id) < ($2, $3)
+               AND COALESCE(CAST($8 AS TEXT) LIKE '%,' || m.phase || ',%' OR CAST($8 AS TEXT) LIKE '%,' || m.open_stage || ',%'
+                   OR CAST($8 AS TEXT) LIKE '%,' || m.plan || '.' || m.open_stage || ',%', FALSE)
+               AND (m.place_id = m.village_id OR m.place_id = COALESCE($5, m.place_id))
+               AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
+             ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
+        ),
+        args![page.after_moved_at, page.after_id, village, hamlet, page.rows_max, page.category, page.states],
+    )
 }
 
 /// Lists a village's matters through the index `matter_current`. Given a hamlet, lists only its own matters and the
@@ -83,9 +105,7 @@ fn list_current_in_village(
         sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
              WHERE m.county_id = $1 AND m.village_id = $4 AND (m.moved_at, m.id) < ($2, $3)
                AND (m.plan NOT IN ('raised', 'closed') OR 'open' IN (m.build, m.manage, m.evaluate, m.share))
-               AND COALESCE(CAST($8 AS TEXT) LIKE '%,' || m.plan || ',%' OR CAST($8 AS TEXT) LIKE '%,' || m.plan || '.' || m.build || ',%'
-                   OR CAST($8 AS TEXT) LIKE '%,' || m.plan || m.build || m.manage || m.evaluate || m.share
-                       || CASE WHEN m.outcome = 'failed' THEN 'failed,%' ELSE ',%' END, FALSE)
+               AND COALESCE(CAST($8 AS TEXT) LIKE '%,' || m.plan || ',%', FALSE)
                AND (m.place_id = m.village_id OR m.place_id = COALESCE($5, m.place_id)) AND COALESCE(m.number, '') <> '' AND m.merged_into IS NULL
                AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
              ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
@@ -99,9 +119,7 @@ fn list_unclosed(tx: &mut Tx<'_>, township: Option<PlaceId>, page: MatterPage<'_
     tx.fetch_all(
         sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
              WHERE m.county_id = $1 AND m.plan NOT IN ('raised', 'closed') AND (m.moved_at, m.id) < ($2, $3) AND ($4 OR m.township_id = $5)
-               AND COALESCE(CAST($8 AS TEXT) LIKE '%,' || m.plan || ',%' OR CAST($8 AS TEXT) LIKE '%,' || m.plan || '.' || m.build || ',%'
-                   OR CAST($8 AS TEXT) LIKE '%,' || m.plan || m.build || m.manage || m.evaluate || m.share
-                       || CASE WHEN m.outcome = 'failed' THEN 'failed,%' ELSE ',%' END, FALSE)
+               AND COALESCE(CAST($8 AS TEXT) LIKE '%,' || m.plan || ',%', FALSE)
                    AND COALESCE(m.number, '') <> '' AND m.merged_into IS NULL
                AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
              ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
@@ -128,26 +146,5 @@ fn list_in_stage(
              ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
         ),
         args![page.after_moved_at, page.after_id, township.is_none(), township, page.rows_max, page.category, stage.as_str()],
-    )
-}
-
-/// Lists matters with an open stage after the first, through the index `matter_at_work`.
-fn list_in_progress(
-    tx: &mut Tx<'_>,
-    township: Option<PlaceId>,
-    page: MatterPage<'_>,
-    includes_unclosed: bool,
-) -> Result<Vec<ListedMatter>> {
-    tx.fetch_all(
-        sql!(Matter, "SELECT {m}, m.moved_at, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
-             WHERE m.county_id = $1 AND (m.build = 'open' OR m.manage = 'open' OR m.evaluate = 'open' OR m.share = 'open')
-               AND ($9 OR m.plan IN ('raised', 'closed'))
-               AND COALESCE(CAST($8 AS TEXT) LIKE '%,' || m.plan || m.build || m.manage || m.evaluate || m.share
-                   || CASE WHEN m.outcome = 'failed' THEN 'failed,%' ELSE ',%' END, FALSE)
-               AND COALESCE(m.number, '') <> '' AND m.merged_into IS NULL AND (m.moved_at, m.id) < ($2, $3) AND ($4 OR m.township_id = $5)
-               AND (CAST($7 AS TEXT) IS NULL OR COALESCE(',' || m.categories || ',' LIKE '%,' || $7 || ',%', FALSE))
-             ORDER BY m.moved_at DESC, m.id DESC LIMIT $6"
-        ),
-        args![page.after_moved_at, page.after_id, township.is_none(), township, page.rows_max, page.category, page.states, includes_unclosed],
     )
 }

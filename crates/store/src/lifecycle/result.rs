@@ -11,7 +11,7 @@ use civic::id::{CaseId, MatterId};
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::{Category, Matter};
 use civic::lifecycle::result::{
-    Funding, MatterResult, NamedGiver, NamedOrganisation, Outcome, PublishedCase, ResultPlace, StandingNo, Verdict,
+    Funding, MatterResult, NamedGiver, NamedOrganisation, Outcome, PublishedCase, ResultPlace, Verdict,
     parse_household_count,
 };
 use civic::money::Fen;
@@ -111,16 +111,8 @@ const IDS_SQL: ScopedStatement = scoped!(
 
 /// For the tests that check every statement.
 #[doc(hidden)]
-pub const fn list_generated_sql() -> [&'static str; 7] {
-    [
-        COUNT_SQL.near,
-        COUNT_SQL.wide,
-        IDS_SQL.near,
-        IDS_SQL.wide,
-        FACTS_SQL,
-        super::outcome::OWN_CANDIDATES_SQL,
-        super::outcome::NEXT_CANDIDATES_SQL,
-    ]
+pub const fn list_generated_sql() -> [&'static str; 5] {
+    [COUNT_SQL.near, COUNT_SQL.wide, IDS_SQL.near, IDS_SQL.wide, FACTS_SQL]
 }
 
 pub fn count(tx: &mut Tx<'_>, filter: &ResultFilter) -> Result<i64> {
@@ -177,10 +169,7 @@ const RESULTS_SQL: &str = sql!(
         (SELECT v.name FROM place v WHERE v.county_id = $1 AND v.id = m.village_id),
         (SELECT b.households FROM benefit b WHERE b.county_id = $1 AND b.matter_id = m.id ORDER BY b.edition DESC LIMIT 1),
         (SELECT s.steps FROM survey s WHERE s.county_id = $1 AND s.matter_id = m.id AND s.template = 'satisfaction' AND s.steps IS NOT NULL
-            ORDER BY s.id DESC LIMIT 1),
-        (SELECT COUNT(*) FROM doorstep d WHERE d.county_id = $1 AND d.matter_id = m.id AND d.looked_on IS NOT NULL AND d.state IN ('queried', 'done')),
-        (SELECT COUNT(*) FROM rectification r WHERE r.county_id = $1 AND r.matter_id = m.id AND r.state <> 'closed'),
-        (SELECT COUNT(*) FROM objection o WHERE o.county_id = $1 AND o.matter_id = m.id AND o.final_account_id IS NOT NULL AND o.state || '' = 'waiting')
+            ORDER BY s.id DESC LIMIT 1)
      FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
      WHERE m.county_id = $1 AND m.id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13) AND m.outcome || '' <> '' LIMIT 12"
 );
@@ -326,11 +315,6 @@ impl FromRow for ResultRow {
         let steps: Option<String> = row.get()?;
         let ratio = steps.and_then(|steps| publishable_ratio(count_satisfied(*parse_rating_counts(&steps)?.first()?)));
 
-        let mut standing_no = None;
-        for kind in [StandingNo::Supervision, StandingNo::Rectification, StandingNo::Objection] {
-            standing_no = standing_no.or((row.get::<i64>()? > 0).then_some(kind));
-        }
-
         let result = MatterResult {
             thing: matter.result_name.clone(),
             matter,
@@ -349,7 +333,6 @@ impl FromRow for ResultRow {
             funding: Funding::default(),
             households,
             verdict: ratio.map_or(Verdict::Unjudged, |(satisfied, answers)| Verdict::Surveyed { satisfied, answers }),
-            standing_no,
             case: None,
         };
         Ok(Self { result })
@@ -412,10 +395,6 @@ fn name_and_describe(result: &mut MatterResult, promises: &[&WorkRow], facts: &[
 }
 
 fn add_verdicts(result: &mut MatterResult, promises: &[&WorkRow]) {
-    if promises.iter().any(|row| row.promise.has_standing_no()) {
-        result.standing_no = Some(StandingNo::Resident);
-    }
-
     // Praise for an earlier job says nothing about a later one.
     let mut latest = list_ended_alike(Outcome::Done, promises).filter(|row| row.promise.ended >= Some(result.ended_on));
     if result.verdict == Verdict::Unjudged && latest.any(|row| row.promise.state == PromiseState::Confirmed) {

@@ -67,7 +67,7 @@ impl UnitOfWork<'_, '_> {
         self.update(&left, AuditVerb::Change).map(drop)
     }
 
-    /// Brings the stages and outcomes up to date with what this unit of work wrote.
+    /// Brings the stages and statuses up to date with what this unit of work wrote.
     pub fn derive_stages(&mut self) -> Result<()> {
         for id in std::mem::take(&mut self.stale_stages) {
             let before = matter::get_following_merge(self.tx, id)?;
@@ -99,7 +99,7 @@ impl UnitOfWork<'_, '_> {
             }
         }
         self.stale_stages.clear();
-        self.derive_outcomes()
+        self.derive_statuses()
     }
 
     fn save_derived_stages(&mut self, matter: &Matter) -> Result<()> {

@@ -6,6 +6,7 @@ pub mod convention;
 pub mod facility;
 pub mod inspection;
 pub mod inspection_plan;
+pub mod keeper;
 pub mod roster;
 pub mod upkeep_account;
 pub mod work_order;

@@ -8,6 +8,7 @@ use civic::cash::movement::CashCategory;
 use civic::id::{FacilityId, WorkOrderId};
 use civic::manage::work_order::{WorkOrder, WorkOrderStep};
 use civic::money::Fen;
+use civic::record::AuditVerb;
 use civic::steps::Steps;
 use civic::time::Day;
 use civic::title::Title;
@@ -35,6 +36,13 @@ entity_table! {
 impl Entity for WorkOrder {
     type Id = WorkOrderId;
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
+
+    fn cascade(&self, uow: &mut crate::UnitOfWork<'_, '_>, verb: AuditVerb) -> Result<()> {
+        let Some(id) = self.fault.filter(|_| verb == AuditVerb::Cancel) else { return Ok(()) };
+        let fault = uow.get(id)?;
+
+        uow.follow(&fault, |fault| fault.withdraw_answer(&self.what)).map(drop)
+    }
 }
 
 impl LoadWaitContext<WorkOrder> for PendingTaskParent {

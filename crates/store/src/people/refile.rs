@@ -4,7 +4,6 @@
 
 use super::place::get_lineage;
 use crate::intake::need_count;
-use crate::lifecycle::matter;
 use crate::{Db, Result, Tx, UnauditedWriteReason, args, sql, wait};
 use civic::id::{CountyId, MatterId, NeedId};
 use civic::people::place::Place;
@@ -30,7 +29,7 @@ const REFILE_PEOPLE_SQL: [&str; 4] = [
 fn adjust_counts(tx: &mut Tx<'_>, matters: &[(MatterId,)], needs: &[(NeedId,)], more: i64) -> Result<()> {
     for (id,) in matters {
         let one = tx.get(*id)?;
-        matter::adjust_counts(tx, &one, (one.plan, one.stages), more)?;
+        crate::lifecycle::matter_counts::count_matter(tx, &one, more)?;
     }
 
     needs.iter().try_for_each(|(id,)| need_count::adjust_all_counts(tx, *id, more))

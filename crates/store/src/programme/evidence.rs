@@ -1,16 +1,14 @@
 //! Resolves evidence links in batches, with few SQL statements.
 
-use crate::lifecycle::matter::read_stages;
 use crate::search::SearchHit;
 use crate::{FromRow, Result, RowReader, Tx, Value, args, sql};
 use civic::decide::meeting::InformalMeetingFormat;
 use civic::ground::Ground;
 use civic::id::PostingId;
-use civic::lifecycle::matter::DecisionStageState;
+use civic::lifecycle::status::MatterStatus;
 use civic::people::deed::Deed;
 use civic::programme::evidence::EvidenceLink;
 use civic::public::SearchListingKind;
-use civic::stage::StageStates;
 use civic::time::Day;
 use civic::title::Title;
 use civic::token::StrEnum;
@@ -26,8 +24,8 @@ pub struct ResolvedEvidence {
     pub to: EvidenceLink,
     /// The target's title. A meeting without one uses its first matter's.
     pub title: Title,
-    /// For a matter: its public number and progress.
-    pub matter: Option<(String, DecisionStageState, StageStates, Ground)>,
+    /// For a matter: its public number and status.
+    pub matter: Option<(String, MatterStatus)>,
     /// The day of the record, or that on which a matter ended.
     pub day: Option<Day>,
     /// Set for `EvidenceLink::Listed`.
@@ -46,7 +44,7 @@ impl FromRow for MatterEvidenceRow {
         Ok(Self(ResolvedEvidence {
             to,
             title: Title::without_ground(title),
-            matter: Some((row.get()?, row.get_enum()?, read_stages(row)?, row.get_enum()?)),
+            matter: Some((row.get()?, crate::lifecycle::status::read_status(row)?)),
             day: row.get()?,
             hit: None,
             deed: None,
@@ -78,7 +76,7 @@ pub fn resolve_links(tx: &mut Tx<'_>, links: &[EvidenceLink]) -> Result<Vec<Reso
     for ids in split_into_padded_batches(&mut matters) {
         let rows: Vec<MatterEvidenceRow> = tx.fetch_all(
             sql!(
-                "SELECT m.id, s.title, s.number, s.plan, s.build, s.manage, s.evaluate, s.share, s.ground, s.ended_on
+                "SELECT m.id, s.title, s.number, s.phase, s.caveat, s.open_stage, s.ended_on
                  FROM matter m JOIN matter s ON s.county_id = m.county_id AND s.id = COALESCE(m.merged_into, m.id)
                  WHERE m.county_id = $1 AND s.number IS NOT NULL AND m.id IN ($2, $3, $4, $5, $6, $7, $8, $9, $10,
                      $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25, $26, $27, $28, $29, $30, $31, $32, $33, $34, $35,

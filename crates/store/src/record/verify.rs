@@ -155,7 +155,7 @@ pub fn verify_county(db: &Db, county: CountyId) -> Result<VerifyReport> {
     if report.problems.is_empty() && !report.lacks_secret {
         report.problems = crate::search::verify_index(db, county)?;
         crate::ground::verify_grounds(db, county, &mut report.problems)?;
-        crate::lifecycle::outcome::verify_outcomes(db, county, &mut report.problems)?;
+        crate::lifecycle::status::verify_statuses(db, county, &mut report.problems)?;
         report.problems.extend(
             crate::wait::list_inconsistent_ids(db, county)?
                 .into_iter()

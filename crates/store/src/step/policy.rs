@@ -35,7 +35,7 @@ pub fn find_stated_policy(table: &str) -> Option<TablePolicy> {
     use TablePolicy::{Aside, Copied, Counter, Final, Hidden, OnlyNew, OnlyOld, Roll};
 
     let policy = match table {
-        "heard_count" | "matter_count" | "need_count" => Counter,
+        "heard_count" | "need_count" | "status_count" => Counter,
 
         // The record only grows. `entry_matter` is how a matter learns of a later entry.
         "entry" | "entry_salt" | "entry_head" | "entry_matter" | "log_day" | "log_state" => Aside,

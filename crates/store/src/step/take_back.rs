@@ -108,7 +108,7 @@ fn put_rows_back(tx: &mut Tx<'_>, copies: &Copies, rows: &[WrittenRow<'_>]) -> R
 
 /// The first public matter that the step's entries named, and that is still there.
 fn find_public_matter(uow: &mut UnitOfWork<'_, '_>) -> Result<Option<MatterId>> {
-    for id in uow.stale_outcomes.clone() {
+    for id in uow.stale_statuses.clone() {
         if uow.get(id)?.is_public() {
             return Ok(Some(id));
         }
@@ -139,7 +139,7 @@ pub fn take_back(uow: &mut UnitOfWork<'_, '_>, step: &Step, revision: Revision) 
     }
     for entity in &struck {
         uow.stale_stages.remove(&entity.id.into());
-        uow.stale_outcomes.remove(&entity.id.into());
+        uow.stale_statuses.remove(&entity.id.into());
     }
 
     for job in &copies.jobs {

@@ -121,7 +121,7 @@ pub(crate) fn list_inconsistent_ids(db: &Db, county: CountyId) -> Result<BTreeSe
 pub fn rebuild_pending_tasks(db: &Db, county: CountyId) -> Result<()> {
     crate::people::refile::refile_ended_villages(db, county)?;
     crate::ground::rebuild_grounds(db, county)?;
-    crate::lifecycle::outcome::rebuild_outcomes(db, county)?;
+    crate::lifecycle::status::rebuild_statuses(db, county)?;
 
     scan_for_differences(db, county, |wrong| {
         db.write_blocking(county, move |tx| {

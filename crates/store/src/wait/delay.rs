@@ -1,13 +1,13 @@
 //! The duties that a board shows as delays, and the open matters that have one. `within` is a county, township or village.
 
 use super::{ListedPendingTask, text};
-use crate::lifecycle::matter_counts::read_position;
+use crate::lifecycle::status::read_status;
 use crate::people::place::read_short_name;
 use crate::{FromRow, Result, RowReader, Tx, args};
 use civic::id::PlaceId;
+use civic::lifecycle::status::MatterStatus;
 use civic::people::place::PlaceLevel;
 use civic::programme::measure::Measure;
-use civic::stage::MatterPosition;
 use civic::time::Day;
 use civic::token::StrEnum;
 
@@ -57,7 +57,7 @@ pub fn list_delays(
 pub struct LateMatter {
     pub village: Option<PlaceId>,
     pub township: Option<PlaceId>,
-    pub position: MatterPosition,
+    pub status: MatterStatus,
     pub number: String,
     pub title: Option<String>,
     pub place_name: String,
@@ -70,7 +70,7 @@ impl FromRow for LateMatter {
         Ok(Self {
             village: row.get()?,
             township: row.get()?,
-            position: read_position(row)?,
+            status: read_status(row)?,
             number: row.get()?,
             title: row.get()?,
             place_name: read_short_name(row)?,
@@ -82,6 +82,6 @@ impl FromRow for LateMatter {
 /// Lists the open matters that are late, the earliest deadline first.
 pub fn list_late_matters(tx: &mut Tx<'_>, within: PlaceId, level: PlaceLevel, today: Day) -> Result<Vec<LateMatter>> {
     let mut matters: Vec<LateMatter> = tx.fetch_whole(choose_sql(level).late_matters, args![today, within])?;
-    matters.retain(|matter| matter.position.open_stage().is_some());
+    matters.retain(|matter| matter.status.stage.is_some());
     Ok(matters)
 }

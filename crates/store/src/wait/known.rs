@@ -278,7 +278,20 @@ impl LoadWaitContext<PublicNotice> for PostedResolutionState {
                  WHERE r.county_id = $1 AND r.id = $3 AND c.corrects_id IS NOT NULL AND c.recorded_at > $4 AND NOT EXISTS
                      (SELECT 1 FROM posting_correction k WHERE k.county_id = $1 AND k.posting_id = $2
                          AND k.substantial AND k.recorded_at >= c.recorded_at)"), args![one.id, one.resolution, one.created_at])? > 0;
-        Ok(Self { outdated, is_overturned: crate::decide::resolution::is_overturned(tx, one.resolution)? })
+        let owes_correction = tx.fetch_number(
+            sql!(
+                "SELECT COUNT(*) FROM objection o WHERE o.county_id = $1 AND o.matter_id = $3 AND o.posting_id = $2 AND o.outcome = 'changed'
+                     AND NOT EXISTS (SELECT 1 FROM posting_correction k WHERE k.county_id = $1 AND k.posting_id = $2
+                         AND k.recorded_at >= o.recorded_at)"
+            ),
+            args![one.id, one.matter],
+        )? > 0;
+
+        Ok(Self {
+            outdated,
+            owes_correction,
+            is_overturned: crate::decide::resolution::is_overturned(tx, one.resolution)?,
+        })
     }
 }
 

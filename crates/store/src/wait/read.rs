@@ -2,9 +2,11 @@
 //! [`crate::lifecycle::work`].
 
 use super::text;
+use crate::lifecycle::status::read_optional_status;
 use crate::people::place::read_short_name;
 use crate::{Entity, FromRow, Result, RowReader, Tx, args, sql};
 use civic::id::{AccountId, MatterId, OrganisationId, PlaceId, ResidentId};
+use civic::lifecycle::status::MatterStatus;
 use civic::money::Fen;
 use civic::people::standing::StaffRole;
 use civic::time::Day;
@@ -39,6 +41,7 @@ pub struct ListedPendingTask {
     pub number: Option<String>,
     pub matter_title: Option<Title>,
     pub is_small_matter: bool,
+    pub matter_status: Option<MatterStatus>,
     pub place_name: String,
     /// The division code of the task's place. A hamlet's code is its village's code, a hyphen and its own suffix.
     pub place_code: String,
@@ -75,6 +78,7 @@ impl FromRow for ListedPendingTask {
             number: row.get()?,
             matter_title: row.get_title_or_none()?,
             is_small_matter: row.get()?,
+            matter_status: read_optional_status(row)?,
             place_name: read_short_name(row)?,
             place_code: row.get()?,
             path: [row.get::<Option<PlaceId>>()?, row.get()?, row.get()?, row.get()?].into_iter().flatten().collect(),

@@ -43,6 +43,7 @@ macro_rules! listed {
                     WHEN w.kind IN ('matter_build', 'project_begin', 'project_finish', 'milestone_reach') THEN (SELECT p.who_acts FROM promise p
                         WHERE p.county_id = $1 AND p.matter_id = w.matter_id AND p.source = 'resolution' AND p.ended_on IS NULL ORDER BY p.id DESC LIMIT 1) END,
                 COALESCE(v.number, m.number), COALESCE(v.title, m.title), COALESCE(v.ground, m.ground), COALESCE(v.is_small, m.is_small, FALSE),
+                COALESCE(v.phase, m.phase), COALESCE(v.caveat, m.caveat), COALESCE(v.open_stage, m.open_stage),
                 l.name, l.code, l.id, l.village_id, l.township_id, l.root_id, ",
             $more, " FROM (", $rows, ") w
                 LEFT JOIN place l ON l.county_id = $1 AND l.id = w.origin_id
@@ -376,7 +377,7 @@ macro_rules! delay_statements {
             ),
             list: listed!("FALSE", concat!("SELECT w.*", delays!($narrow), "= CAST($4 AS TEXT)"), "ORDER BY w.due_on, w.kind, w.noun_id LIMIT 100000"),
             late_matters: concat!(
-                "SELECT t.village_id, t.township_id, t.plan, t.build, t.manage, t.evaluate, t.share, COALESCE(t.outcome = 'failed', FALSE),
+                "SELECT t.village_id, t.township_id, t.phase, t.caveat, t.open_stage,
                     t.number, t.title, l.name, k.due_on
                 FROM (SELECT COALESCE(v.id, m.id) AS id, MIN(w.due_on) AS due_on", duties_within!($narrow),
                     "AND w.audience = 'public' AND w.due_on < $2 AND", staffed!(), "GROUP BY 1) k CROSS JOIN matter t CROSS JOIN place l

@@ -331,7 +331,7 @@ const WALKS: &[(&str, &str)] = &[
     ("SELECT MAX(CASE WHEN o.what ", "two tables have one row a county, and an index holds the unsealed entries alone"),
     ("SELECT plan, build, manage, evaluate, share, FALSE, n ", "an index holds the failed matters alone"),
     ("SELECT c.plan, c.build, ", "the same"),
-    ("SELECT t.village_id, t.township_id, t.plan, ", "it scans its own result: the matters of one range of duties"),
+    ("SELECT t.village_id, t.township_id, t.phase, ", "it scans its own result: the matters of one range of duties"),
     ("SELECT COALESCE(n.category, 'other'), ", "places are some hundred rows, and their needs are found by index"),
     ("SELECT o.place_id, o.month, ", "places are some hundred rows, and their sums are found by key"),
     ("SELECT id FROM entry WHERE county_id = $1 ORDER BY id DESC LIMIT 1", "the last row of the key"),
@@ -346,7 +346,7 @@ const WALKS: &[(&str, &str)] = &[
     (
         "SELECT m.id, m.place_id, m.title, m.number, m.categories, m.kind, m.plan, m.build, m.manage, m.evaluate, m.share, m.merged_into, \
          m.created_on, m.lon, m.lat, m.before_photo_id, m.before_on, m.before_need_id, m.after_photo_id, m.after_on, m.version, m.programme_id, \
-         m.is_small, m.ground, m.beneficiaries, m.result_name, m.private_number, \
+         m.is_small, m.ground, m.beneficiaries, m.result_name, m.phase, m.caveat, m.open_stage, m.private_number, \
          m.moved_at, p.name \
          FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id\n                 WHERE m.county_id = $1 AND COALESCE(",
         "the newest matters with pictures, in the order of their index",
@@ -471,7 +471,8 @@ fn statements_over_years_of_history_read_one_range_of_an_index_on_sqlite() {
         ("WHEN 'build' THEN m.build", "matter_staged (county_id=? AND (moved_at,id)<"),
         ("CROSS JOIN overview o", "overview_1 (county_id=? AND place_id=? AND month>?"),
         ("($9 OR n.id = $7)", "need_private (county_id=? AND raised_on>?"),
-        ("OR m.share = 'open')", "matter_at_work (county_id=? AND (moved_at,id)<"),
+        ("$1 AND m.open_stage IS NOT NULL", "matter_in_stage (county_id=? AND (moved_at,id)<"),
+        ("$4 AND m.open_stage IS NOT NULL", "matter_village_in_stage (county_id=? AND village_id=? AND (moved_at,id)<"),
         ("SELECT venue FROM meeting", "meeting_village (county_id=? AND village_id=?"),
         ("e.noun = 'works'", "autoindex_entry_2 (county_id=? AND noun=? AND noun_id=?)"),
         ("e.noun = 'works'", "attic_entry_2 (county_id=? AND noun=? AND noun_id=?)"),

@@ -112,7 +112,7 @@ async fn build_matter_checkboxes(
         let number = format_matter_number(one);
         MatterCheckbox {
             title: one.title.clone().unwrap_or_default(),
-            note: w.join_list(&[place, &w.enum_label(one.plan), &number]),
+            note: w.join_list(&[place, &app::lifecycle::matter::format_status(one.status, &w), &number]),
             on: form.all_values("matter").any(|typed| typed == number),
             number,
         }

@@ -62,6 +62,7 @@ struct NewResolutionData {
     ready: Vec<MotionAwaitingResolution>,
     /// Why the only passed motion can get no resolution.
     obstacle: Option<app::error::RefusalMessage>,
+    has_open_yes: bool,
 }
 
 fn load_passed_motions(tx: &mut Tx<'_>, rules: &Rules, number: &PublicNumber) -> Result<NewResolutionData> {
@@ -90,7 +91,9 @@ fn load_passed_motions(tx: &mut Tx<'_>, rules: &Rules, number: &PublicNumber) ->
         ))?,
         _ => None,
     };
-    Ok(NewResolutionData { matter, ancestors, ready, obstacle })
+    let has_open_yes = !store::decide::promise::source::list_open_yeses(tx, matter.id)?.is_empty();
+
+    Ok(NewResolutionData { matter, ancestors, ready, obstacle, has_open_yes })
 }
 
 struct MissingPriorStepView {
@@ -111,6 +114,7 @@ struct NewResolutionPage {
     obstacle: Option<String>,
     gaps: Vec<MissingPriorStepView>,
     prepare: String,
+    has_open_yes: bool,
 }
 
 fn build_missing_step_view(gap: &MissingPriorStep, w: &Locale) -> MissingPriorStepView {
@@ -134,6 +138,7 @@ fn build_new_resolution_page(ctx: &RequestContext, passed: &NewResolutionData, f
     NewResolutionPage {
         title: passed.matter.title.clone().unwrap_or_default(),
         action: format!("/m/{number}/resolve"),
+        has_open_yes: passed.has_open_yes,
         // A refused form stays, with what was typed.
         obstacle: passed
             .obstacle
@@ -270,6 +275,7 @@ pub(super) async fn create_resolution(
     {
         let rules = ctx.app.rules(ctx.county.id).await?;
         let living = passed.matter.id;
+        let is_part = form.has_value("is_part", "1");
         let written = idempotent_write(&ctx, role, &form, move |uow| {
             let put = uow.get(motion)?;
             let of = uow.get(put.matter)?;
@@ -277,6 +283,7 @@ pub(super) async fn create_resolution(
                 return Err(Error::NotFound);
             }
             let terms = ResolutionTerms { who_acts: who_acts.clone(), sum, deadline, effective_on };
+            uow.is_partial_work = is_part;
             let id = save_resolution(uow, &rules, &put, terms)?;
             Ok(format!("/r/{id}?made=1"))
         })

@@ -186,7 +186,7 @@ impl InformalMeetingData {
             None => match self.needs.iter().find(|need| Some(need.id) == one.need) {
                 Some(need) if need.state == NeedState::Withdrawn => w.t("point-need-withdrawn"),
                 Some(need @ Need { reply: Some(reply), .. }) if need.is_public() => {
-                    let adoption = need.adoption.map(|decision| w.enum_label(decision)).unwrap_or_default();
+                    let adoption = app::intake::need::format_adoption(need, w).unwrap_or_default();
                     w.t1("point-need-answered", "answer", w.join_list(&[&adoption, reply]))
                 }
                 _ => one.became.map(|became| w.enum_label(became)).unwrap_or_default(),

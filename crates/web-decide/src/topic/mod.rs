@@ -2,6 +2,7 @@
 //! recording the preparatory steps that the rules require.
 
 mod comparison;
+mod ending;
 mod pages;
 
 pub(crate) use pages::describe_missing_step;

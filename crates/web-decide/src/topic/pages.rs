@@ -53,6 +53,9 @@ pub fn routes() -> Vec<Route> {
             .texts(TOPIC_TEXTS)
             .retires_with(RetirableFeature::Installation)
             .open_to_roles(LEAD_ROLES),
+        Route::get("/m/{number}/end", Action::PrepareTopic, MenuEntry::Matters, super::ending::show_ending_form),
+        Route::post("/m/{number}/end", Action::PrepareTopic, super::ending::end_matters_discussion)
+            .texts(Texts::public("reason").in_templates("decide/topic/ending")),
         Route::post("/m/{number}/option", Action::PrepareTopic, add_option)
             .texts(TOPIC_TEXTS)
             .open_to_roles(LEAD_ROLES),

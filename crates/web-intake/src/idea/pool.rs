@@ -50,9 +50,10 @@ fn build_row_view(one: &ListedIdea, w: &Locale, today: Day) -> Option<IdeaRowVie
     Some(IdeaRowView {
         text: text.chars().take(EXCERPT_CHARS_MAX).chain(text.chars().nth(EXCERPT_CHARS_MAX).map(|_| '…')).collect(),
         about: w.join_list(&[&w.format_day(&need.raised, &today), &given.unwrap_or_default()]),
-        state: match (&one.became, need.adoption) {
+        state: match (&one.became, app::intake::need::format_adoption(need, w)) {
             (Some(became), _) => describe_idea_outcome(became, w),
-            (None, Some(adoption)) => w.enum_label(adoption),
+            (None, Some(adoption)) => adoption,
+            (None, None) if !need.is_open() => w.enum_label(need.state),
             (None, None) => w.t("mine-need-waits"),
         },
         number,

@@ -399,7 +399,7 @@ fn build_need_page(
     let matter = living.number.as_ref().map(|number| NeedMatterView {
         href: format!("/m/{number}"),
         title: living.title.clone().unwrap_or_default(),
-        state: app::lifecycle::matter::format_state_label(living.plan, living.stages, living.ground, &w),
+        state: app::lifecycle::matter::format_status(living.status, &w),
         prepare: ctx.is_allowed(Action::PrepareTopic, &path).then(|| format!("/m/{number}/prepare")),
         number: number.to_string(),
     });

@@ -10,7 +10,7 @@ use super::outcome::parse_outcome;
 use crate::complaint::hand_over;
 use crate::complaint::pass;
 use app::intake::need::check_handler_is_not_named;
-use app::intake::outcome::{OutcomeForm, answer_confidential_case, decide_need, repeat_answer};
+use app::intake::outcome::{answer_confidential_case, decide_need, repeat_answer};
 use app::{Error, OrRefuse, Result};
 use axum::extract::Path;
 use axum::http::StatusCode;
@@ -130,7 +130,7 @@ pub(super) async fn escalate_to_higher_office(
     }
 }
 
-/// Notes that the committee asked a body that has no account. It publishes nothing. A reply ends the need in private.
+/// Notes that the committee asked a body that has no account. It publishes nothing, and the need stays open.
 pub(super) async fn pass_on_to_named_body(
     ctx: RequestContext,
     Path(id): Path<String>,
@@ -139,9 +139,7 @@ pub(super) async fn pass_on_to_named_body(
     let id = parse_need_id(&id)?;
     let role = authorise_need(&ctx, &load_need(&ctx, id).await?)?;
     let by = ctx.account()?;
-    let app = ctx.app.clone();
     let body = fields.value("referred_to").to_owned();
-    let reply = fields.value("reply").to_owned();
 
     let done = idempotent_write(&ctx, role, &fields, move |uow| {
         let need = need::get_excluding_complaints(uow.tx, id)?;
@@ -152,12 +150,7 @@ pub(super) async fn pass_on_to_named_body(
         let (need, own) = need.pass_on(&before, &body, by, uow.today).refuse()?;
         uow.follow(&before, |_| Some(own))?;
         uow.update(&need, AuditVerb::Sort)?;
-        if reply.trim().is_empty() {
-            return Ok(format!("/needs/{id}?done=asked"));
-        }
-
-        decide_need(uow, &app, id, &OutcomeForm::answer_privately(&reply))?;
-        Ok(format!("/needs/{id}?done=answered"))
+        Ok(format!("/needs/{id}?done=asked"))
     })
     .await;
     match done {

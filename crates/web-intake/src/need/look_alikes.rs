@@ -30,7 +30,7 @@ impl SimilarMatterView {
         Some(Self {
             number: matter.number.as_ref()?.to_string(),
             title: matter.title.clone().unwrap_or_default(),
-            state: app::lifecycle::matter::format_state_label(matter.plan, matter.stages, matter.ground, w),
+            state: app::lifecycle::matter::format_status(matter.status, w),
             on,
         })
     }

@@ -7,16 +7,17 @@ use super::outcome::NotedOption;
 use super::privacy::find_raisers_obstacle;
 use crate::complaint::pass::{self, HandlingLevelOptionView};
 use crate::complaint::{find_accessible_complaint, hand_over};
-use crate::matter_status::describe_broken_yes;
+use crate::matter_details::describe_details;
 use app::build::timeline::BuildStageRecords;
 use app::intake::complaint::format_office_name;
 use app::intake::referral::trail::ReferralHistory;
+use app::lifecycle::matter::format_status;
 use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::http::StatusCode;
 use axum::response::Response;
-use civic::decide::promise::{Promise, are_promises_abandoned};
+use civic::decide::promise::Promise;
 use civic::intake::answer::AnswerDelivery;
 use civic::intake::complaint::GovernmentLevel;
 use civic::intake::danger::HazardKind;
@@ -26,6 +27,7 @@ use civic::intake::need::{
 use civic::lifecycle::code::{PublicNumber, ReceiptCode};
 use civic::lifecycle::matter::Matter;
 use civic::lifecycle::privacy::PrivacyRefusal;
+use civic::lifecycle::status::MatterStatus;
 use civic::people::place::{Place, PlaceLevel};
 use civic::people::presence::Presence;
 use civic::people::standing::Visibility;
@@ -279,6 +281,8 @@ struct NeedReceiptPage {
     withdraws: bool,
     is_private_answer: bool,
     comeback: Option<ComebackView>,
+    /// The answer to which she came back. It may hold a sum or an address that she still needs.
+    earlier_reply: Option<String>,
     comeback_options: Vec<NotedOption>,
     /// The number of a matter that left public view.
     private_number: Option<String>,
@@ -369,7 +373,7 @@ async fn render_need_receipt_page(
         Some(ReceiptMatterView {
             href: format!("/m/{number}"),
             title: matter.title.clone().unwrap_or_default(),
-            state: crate::matter_status::describe_matter_state(matter, &built, &promised, &w, today),
+            state: format_status(matter.status, &w),
             number,
         })
     });
@@ -397,12 +401,15 @@ async fn render_need_receipt_page(
     let mut desks = if open && !is_proposal { need.escalation_targets().to_vec() } else { Vec::new() };
     desks.retain(|desk| presence.has_reader(*desk));
 
-    let is_done = matter.is_some()
-        && (!need.is_open() || promised.iter().any(|one| one.is_fulfilled() && one.ended >= Some(need.raised)))
-        && need.adoption != Some(AdoptionDecision::NotAdopted)
-        && living.is_work_done()
-        && !are_promises_abandoned(&promised);
-    let result = if is_done {
+    let details =
+        describe_details(&living, &built, &promised, &w, today).filter(|_| matter.is_some() && !need.is_open());
+
+    // Work that ended before she spoke is not her result.
+    let is_her_work =
+        !need.is_open() || promised.iter().any(|one| one.is_fulfilled() && one.ended >= Some(need.raised));
+    let shows_result =
+        matter.is_some() && living.is_work_done() && is_her_work && need.adoption != Some(AdoptionDecision::NotAdopted);
+    let result = if shows_result {
         let shown = [living.clone()];
         let pair = ctx.read_transaction(move |tx| load_photo_pairs(tx, &shown)).await?.pop();
         Some(pair.map(|pair| pair.render_html(&w, today)).transpose()?.unwrap_or_default())
@@ -417,12 +424,10 @@ async fn render_need_receipt_page(
     let marks_danger_again = open && need.is_open() && !is_proposal && danger.take_offer_to_report_again();
 
     let comeback = ComebackView::new(&need, &w, today).filter(|_| need.awaits_answer_to_comeback());
-    let text = if is_done {
+    let text = if let Some(details) = details {
+        details
+    } else if shows_result {
         w.t("need-slip-done")
-    } else if let Some(text) =
-        describe_broken_yes(&living, &promised, &w).filter(|_| matter.is_some() && !need.is_open())
-    {
-        text
     } else if is_unread {
         // This slip has no countdown, which otherwise says what a danger was taken without, and how its alerts fare.
         let mut sentences = Vec::from_iter(web::parts::danger::left_out::describe_left_out_parts(ctx));
@@ -437,6 +442,8 @@ async fn render_need_receipt_page(
         comeback.follows.clone()
     } else if let Some(lies) = trail.format_responsible_sentence(&w) {
         lies
+    } else if let Some(office) = need.referred_to.as_ref().filter(|_| need.is_open() && !need.is_confidential()) {
+        w.t1("need-slip-passed-on", "office", office)
     } else if need.door == NeedEntryPoint::Idea && need.is_open() && !need.is_confidential() {
         w.t(&format!("idea-slip-{}", civic::token::StrEnum::as_str(need.state)))
     } else {
@@ -474,11 +481,7 @@ async fn render_need_receipt_page(
         code: code.to_string(),
         raised: w.format_day(&need.raised, &today),
         result,
-        state: if is_done {
-            w.t("matter-word-build-done")
-        } else {
-            w.enum_label(if open { need.state } else { NeedState::Raised })
-        },
+        state: format_status(if open { living.status } else { MatterStatus::default() }, &w),
         text,
         clock: build_deadline_view(&need, &w, today)
             .filter(|_| open && !is_unread && !danger.is_danger_open())
@@ -492,6 +495,7 @@ async fn render_need_receipt_page(
         case: case.map(|need| format!("/complaints/{}", need.id)),
         withdraws: raised,
         is_private_answer: need.is_answered_privately(),
+        earlier_reply: need.answer_with_reason().filter(|_| open && comeback.is_some()),
         comeback,
         comeback_options: list_comeback_options(&need, false, &w),
         private_number: living.private_number.as_ref().map(ToString::to_string),

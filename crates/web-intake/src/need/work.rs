@@ -1,6 +1,7 @@
 //! The staff lists of needs to handle, with overdue ones first.
 
 use super::slip::build_deadline_view;
+use app::lifecycle::matter::format_status;
 use app::{Error, Locale, Result};
 use axum::response::Response;
 use civic::id::{NeedId, PlaceId};
@@ -188,15 +189,13 @@ fn add_columns(list: &mut List<ListedNeed>, w: &Locale, today: Day) {
     list.add_column(Column::exported("needs-csv-over"), |row| {
         due_of(row).filter(|due| row.need.is_open() && *due < today).map(|due| due.days_until(today))
     });
-    list.add_column(Column::fact("column-state").exported_as("list-state"), |row| w.enum_label(row.need.state));
+    list.add_column(Column::fact("column-state").exported_as("list-state"), |row| format_status(row.status, w));
     list.add_column(Column::SUBTITLE.exported_as("needs-csv-sorting"), |ListedNeed { need, .. }| match need.sorting {
         None if need.door != NeedEntryPoint::Need => Cell::default().shown_as(w.enum_label(need.door)),
         sorting => Cell::new(sorting.map(|sorting| w.enum_label(sorting))),
     });
     list.add_column(Column::fact("column-answered").exported_as("needs-csv-answered"), |row| row.need.answered);
-    list.add_column(Column::exported("needs-csv-adoption"), |row| {
-        row.need.adoption.map(|adoption| w.enum_label(adoption))
-    });
+    list.add_column(Column::exported("needs-csv-adoption"), |row| app::intake::need::format_adoption(&row.need, w));
 }
 
 pub(super) async fn list_needs(ctx: RequestContext, asked: FormState) -> Result<Response> {

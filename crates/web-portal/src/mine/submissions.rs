@@ -2,24 +2,25 @@
 
 use super::lists::truncate_excerpt;
 use app::intake::follow_up::build_receipt_url;
+use app::lifecycle::matter::format_status;
 use app::list_limits::truncate_to_page;
 use app::{Locale, Result};
 use civic::decide::promise::Promise;
-use civic::id::{NeedId, ResidentId};
+use civic::id::{MatterId, NeedId, ResidentId};
 use civic::intake::danger::Danger;
 use civic::intake::follow_up::{FollowUp, FollowUpState};
-use civic::intake::need::{Need, NeedEntryPoint, NeedState};
+use civic::intake::need::{Need, NeedEntryPoint};
 use civic::intake::referral::TicketId;
-use civic::lifecycle::matter::DecisionStageState;
+use civic::lifecycle::status::MatterStatus;
 use civic::manage::inspection::{Inspection, InspectionFinding};
 use civic::people::account::AccountKind;
-use civic::programme::evidence::EvidenceLink;
 use civic::time::{Day, Timestamp};
+use std::collections::BTreeMap;
 use store::decide::promise;
 use store::intake::idea::{self, ListedIdea};
 use store::intake::{danger, follow_up, referral};
+use store::lifecycle::status;
 use store::manage::inspection;
-use store::programme::evidence::{self, ResolvedEvidence};
 use store::{RowWithExtraColumn, Tx};
 use uuid::Uuid;
 use web::{ListItemLinkView, RequestContext, SignedInUser};
@@ -41,7 +42,7 @@ pub(super) struct SubmissionView {
 
 /// Related data for all submissions, loaded with one statement per kind.
 struct SubmissionRelatedData {
-    matters: Vec<ResolvedEvidence>,
+    statuses: BTreeMap<MatterId, MatterStatus>,
     promises: Vec<RowWithExtraColumn<Promise, NeedId>>,
     follow_ups: Vec<FollowUp>,
     offices: Vec<(Uuid, String)>,
@@ -95,56 +96,32 @@ impl SubmissionRelatedData {
         w.join_list(&[&back, &office.unwrap_or_default(), step, &hours.unwrap_or_else(|| self.format_deadline(due))])
     }
 
-    fn format_outcome(&self, need: &Need) -> String {
+    /// What follows the status: who has the need and until when, or its answer.
+    fn describe_news(&self, need: &Need) -> String {
         let (w, about) = (&self.w, TicketId::Need(need.id));
         if let Some(became) = self.ideas.iter().find(|one| one.need.id == need.id).and_then(|one| one.became.as_ref()) {
             return web_intake::idea::describe_idea_outcome(became, w);
         }
         if need.is_open() {
             let due = need.due.as_ref().map(|due| due.day);
-            return self.format_pending_status(about, need.is_reopened(), &w.t("mine-need-waits"), due);
+            return self.format_pending_status(about, false, &w.t("mine-need-waits"), due);
         }
         if self.find_danger_report(about).is_some() {
             return w.t("danger-not-removed");
         }
-        let matter = self
-            .matters
-            .iter()
-            .find(|one| one.to == EvidenceLink::Matter(need.matter))
-            .and_then(|one| one.matter.as_ref());
-        let further =
-            matter.filter(|(_, plan, ..)| *plan > DecisionStageState::Answered).map(|(_, plan, stages, ground)| {
-                w.t1("mine-matter-now", "state", app::lifecycle::matter::format_state_label(*plan, *stages, *ground, w))
-            });
-        match self.promises.iter().find(|one| one.1 == need.id).map(|one| &one.0) {
-            // The day is the promise's. Beside the matter's state it would read as the end of the works.
-            Some(one) if one.is_open() => {
-                further.unwrap_or_else(|| w.join_list(&[&w.t("mine-promised"), &self.format_deadline(one.due)]))
-            }
-            Some(one) => w.t1("mine-promise-now", "state", w.enum_label(one.state)),
-            None => self.follow_up_label(about).or(further).unwrap_or_else(|| {
-                // Others may see this list, so the answer to a private case is shown only on its receipt (slip) page.
-                let reply = need
-                    .answer_with_reason()
-                    .as_deref()
-                    .filter(|_| !need.is_confidential())
-                    .map(truncate_excerpt)
-                    .unwrap_or_default();
-                let outcome = need.stated_outcome().filter(|outcome| outcome.adoption().is_some());
-                w.join_list(&[&outcome.map(|outcome| w.enum_label(outcome)).unwrap_or_default(), &reply])
-            }),
-        }
+
+        let promises = self.promises.iter().filter(|row| row.1 == need.id).map(|row| &row.0);
+        let due =
+            promises.filter(|promise| promise.is_open() && !promise.source.is_errand()).find_map(|promise| promise.due);
+
+        // Others may see this list, so the answer to a private case is shown only on its slip.
+        let reply = need.answer_with_reason().filter(|_| !need.is_confidential()).as_deref().map(truncate_excerpt);
+        due.map(|_| self.format_deadline(due)).or_else(|| self.follow_up_label(about)).or(reply).unwrap_or_default()
     }
 
     fn need_view(&self, need: &Need) -> SubmissionView {
         let (w, about) = (&self.w, TicketId::Need(need.id));
-        let state = w.t(match need.state {
-            NeedState::Raised => "mine-need-raised",
-            NeedState::Sorted => "mine-need-sorted",
-            NeedState::Merged => "mine-need-merged",
-            NeedState::Answered => "mine-need-answered",
-            NeedState::Withdrawn => "mine-need-withdrawn",
-        });
+        let state = format_status(self.statuses.get(&need.matter).copied().unwrap_or_default(), w);
         let door = if need.door == NeedEntryPoint::Need { String::new() } else { w.enum_label(need.door) };
         SubmissionView {
             day: need.raised,
@@ -154,7 +131,7 @@ impl SubmissionRelatedData {
                 &door,
                 &w.t2("mine-need", "day", w.format_day(&need.raised, &self.today), "state", state),
             ]),
-            outcome: self.format_outcome(need),
+            outcome: self.describe_news(need),
             asks: self.has_open_follow_up(about),
             danger: self.find_danger_report(about).is_some(),
         }
@@ -200,11 +177,10 @@ pub(super) fn load_submissions(
     if needs.is_empty() && faults.is_empty() {
         return Ok((Vec::new(), false));
     }
-    let links: Vec<EvidenceLink> = needs.iter().map(|need| EvidenceLink::Matter(need.matter)).collect();
     // Load related data only for the needs that are shown, not for older ones.
     let since = needs.last().map_or_else(|| NeedId::from(Uuid::max()), |oldest| oldest.id);
     let around = SubmissionRelatedData {
-        matters: evidence::resolve_links(tx, &links)?,
+        statuses: status::load_by_needs(tx, &needs)?,
         promises: promise::list_for_resident_needs(tx, who, since)?,
         follow_ups: follow_up::list_by_resident(tx, who, since)?,
         offices: referral::list_resident_tickets_at_offices(tx, who, since)?,
@@ -238,15 +214,22 @@ pub(super) async fn list_sent_for_relatives(
     }
 
     let helper = signed.account;
-    let needs = ctx
-        .read_transaction(move |tx| Ok(store::intake::need::list_sent_by_helper(tx, helper, LISTED_SUBMISSIONS_MAX)?))
+    let (needs, statuses) = ctx
+        .read_transaction(move |tx| {
+            let needs = store::intake::need::list_sent_by_helper(tx, helper, LISTED_SUBMISSIONS_MAX)?;
+            let statuses = status::load_by_needs(tx, &needs)?;
+            Ok((needs, statuses))
+        })
         .await?;
 
     let w = ctx.locale();
     let link = |need: Need| ListItemLinkView {
         href: build_receipt_url(TicketId::Need(need.id), need.code),
         name: need.text_excerpt().unwrap_or_else(|| w.t("needs-one")),
-        text: w.join_list(&[&w.format_day(&need.raised, &ctx.today), &w.enum_label(need.state)]),
+        text: w.join_list(&[
+            &w.format_day(&need.raised, &ctx.today),
+            &format_status(statuses.get(&need.matter).copied().unwrap_or_default(), &w),
+        ]),
     };
     Ok(needs.into_iter().map(link).collect())
 }

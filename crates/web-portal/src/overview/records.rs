@@ -154,7 +154,7 @@ fn build_late_matter_row(matter: LateMatter, today: Day, w: &Locale) -> RowView 
     RowView {
         href: Some(format!("/m/{}", matter.number)),
         title: matter.title.unwrap_or(matter.number),
-        detail: matter.position.open_stage().map(|stage| w.enum_label(stage)).unwrap_or_default(),
+        detail: app::lifecycle::matter::format_status(matter.status, w),
         place: matter.place_name,
         day: w.format_full_day(&matter.first_due),
         amount: 1,
@@ -172,7 +172,7 @@ async fn load_delays(ctx: &RequestContext, place: &BoardPlace, request: &FigureR
     if measure == Measure::LateMatters {
         let mut matters =
             ctx.read_transaction(move |tx| Ok(wait::list_late_matters(tx, within, level, today)?)).await?;
-        matters.retain(|matter| request.stage.is_none() || matter.position.open_stage() == request.stage);
+        matters.retain(|matter| request.stage.is_none() || matter.status.stage == request.stage);
         return Ok(FigureContent::List(request.list_whole(matters, |matter| build_late_matter_row(matter, today, &w))));
     }
 

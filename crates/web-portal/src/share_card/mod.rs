@@ -144,7 +144,7 @@ impl ShareCardData {
             let one = tx.get(id)?;
             let to = format!("/m/{}", one.number.as_ref().ok_or(Error::NotFound)?);
             let built = app::build::timeline::load_build_stage_summary(tx, &one)?;
-            let mut lines = vec![web_intake::matter_status::describe_matter_state(
+            let mut lines = vec![web_intake::matter_details::describe_matter(
                 &one,
                 &built,
                 &promise::list_by_matter(tx, id)?,

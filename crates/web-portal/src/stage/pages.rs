@@ -31,7 +31,7 @@ use store::lifecycle::matter_parts::{find_parts, load_if};
 use store::people::place;
 use store::{Tx, stage as waivers};
 use web::{FormState, Mark, MenuEntry, Page, PageLayout, RequestContext, Route, Texts, idempotent_write};
-use web_intake::matter_status::describe_matter_state;
+use web_intake::matter_details::describe_matter;
 use web_intake::need::matter_kind_options;
 
 pub fn routes() -> Vec<Route> {
@@ -231,9 +231,8 @@ async fn render_stage_entry_page(ctx: &RequestContext, number: &str, stage: &str
                 summarise_stages(ctx, &history).into_iter().find(|one| one.stage == stage).map(|one| one.text)
             }
             Stage::Decide => describe_decision(&loaded.progress.resolutions, &w),
-            _ => (loaded.matter.stages.current_stage() == Some(stage)).then(|| {
-                describe_matter_state(&history.matter, &history.built, &history.after.promises, &w, ctx.today)
-            }),
+            _ => (loaded.matter.stages.current_stage() == Some(stage))
+                .then(|| describe_matter(&history.matter, &history.built, &history.after.promises, &w, ctx.today)),
         },
         kind: w.t1("kind-is", "kind", w.enum_label(kind)),
         ends: kind.ending_conditions(stage).unwrap_or_default().iter().map(|one| w.enum_label(*one)).collect(),

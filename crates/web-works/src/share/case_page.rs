@@ -179,7 +179,7 @@ fn build_head(ctx: &RequestContext, loaded: &LoadedCase) -> Head {
         location: Some(
             find_village(ancestors).map_or_else(|| format_full_place_name(ancestors), |village| village.name.clone()),
         ),
-        tag: outdated.or_else(|| build_tag(loaded.result.as_ref()?, &w)),
+        tag: outdated.or_else(|| Some(build_tag(loaded.result.as_ref()?, &w))),
         facts: case.reason.iter().map(|reason| w.t1("case-because", "reason", reason)).collect(),
         folds: vec![Fold { label: w.t("case-more"), links: files.into_iter().chain(correction).collect() }],
         ..Head::new(&case.story.title)

@@ -45,7 +45,7 @@ fn load_feature(tx: &mut Tx<'_>, filter: &ResultFilter, w: &Locale, today: Day) 
     let matters: Vec<Matter> = results.iter().map(|result| result.matter.clone()).collect();
     let pairs = load_photo_pairs(tx, &matters)?;
 
-    let undisputed = results.iter().filter(|result| result.standing_no.is_none());
+    let undisputed = results.iter().filter(|result| result.matter.status.caveat.is_none());
     let features = undisputed.filter_map(|result| {
         let case = result.case.as_ref()?;
         let pair = pairs

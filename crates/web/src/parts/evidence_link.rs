@@ -5,8 +5,8 @@ use app::{Locale, Result};
 use civic::decide::meeting::MeetingState;
 use civic::id::{ActivityId, BaseId, CaseId, MeetingId, PostingId};
 use civic::lifecycle::code::PublicNumber;
+use civic::lifecycle::status::Phase;
 use civic::programme::evidence::{EVIDENCE_LINKS_MAX, EvidenceLink};
-use civic::stage::StageState;
 use civic::time::Day;
 use civic::token::StrEnum;
 use store::Tx;
@@ -149,13 +149,11 @@ fn build_link_view(one: &ResolvedEvidence, w: &Locale, today: Day) -> EvidenceLi
     let when = one.day.map(|day| w.format_day(&day, &today)).unwrap_or_default();
     let (href, text, met) = match (one.to, &one.matter) {
         (EvidenceLink::Matter(_), matter) => {
-            let (number, plan) = matter
+            let (number, status) = matter
                 .as_ref()
-                .map(|(n, plan, stages, ground)| {
-                    (n.as_str(), app::lifecycle::matter::format_state_label(*plan, *stages, *ground, w))
-                })
+                .map(|(number, status)| (number.as_str(), app::lifecycle::matter::format_status(*status, w)))
                 .unwrap_or_default();
-            (format!("/m/{number}"), w.join_list(&[number, &plan]), false)
+            (format!("/m/{number}"), w.join_list(&[number, &status]), false)
         }
         (EvidenceLink::Meeting(id), _) => {
             let kind = w.t(one.kind_key.as_deref().unwrap_or("link-meeting"));
@@ -180,7 +178,7 @@ fn build_link_view(one: &ResolvedEvidence, w: &Locale, today: Day) -> EvidenceLi
             (format!("/postings/{id}"), w.join_list(&[&w.t("link-posting"), &when]), false)
         }
     };
-    let is_unfinished_matter = one.matter.as_ref().is_some_and(|(_, _, stages, _)| stages.build != StageState::Done);
+    let is_unfinished_matter = one.matter.as_ref().is_some_and(|(_, status)| status.phase != Phase::Completed);
     let title =
         one.deed.as_ref().map_or_else(|| w.format_title(&one.title), |deed| app::people::deed::format_title(deed, w));
     EvidenceLinkView { to: one.to, is_unfinished_matter, href, title, text, met }

@@ -5,7 +5,7 @@ use crate::pattern::{Card, CardFace, Diptych, Figure, Tag, TagKind};
 use app::{Locale, Result};
 use civic::build::workday::Workdays;
 use civic::lifecycle::matter::Matter;
-use civic::lifecycle::result::{MatterResult, Outcome, StandingNo, Verdict};
+use civic::lifecycle::result::{MatterResult, Outcome, Verdict};
 use civic::text::truncate;
 use civic::time::Day;
 use store::Tx;
@@ -19,12 +19,14 @@ pub fn name_place(result: &MatterResult, w: &Locale) -> String {
     result.place.list_names().join(&w.t("result-place-gap"))
 }
 
-/// Says that the matter failed, or that a no stands.
-pub fn build_tag(result: &MatterResult, w: &Locale) -> Option<Tag> {
-    match result.outcome {
-        Outcome::Failed => Some(Tag { text: w.enum_label(Outcome::Failed), kind: TagKind::Idle }),
-        Outcome::Done => result.standing_no.map(|_| Tag { text: w.t("result-disputed"), kind: TagKind::Late }),
-    }
+pub fn build_tag(result: &MatterResult, w: &Locale) -> Tag {
+    let status = result.matter.status;
+    let kind = match status.caveat {
+        Some(_) => TagKind::Late,
+        None if status.phase.has_failed() => TagKind::Idle,
+        None => TagKind::open_if(status.phase.is_open()),
+    };
+    Tag { text: app::lifecycle::matter::format_status(status, w), kind }
 }
 
 /// Such as 11月办成, with the year unless it is this one.
@@ -107,14 +109,7 @@ pub fn list_verdict_sentences(result: &MatterResult, w: &Locale) -> Vec<String> 
         Verdict::Confirmed => Some(w.t("result-confirmed")),
         Verdict::Surveyed { satisfied, answers } => Some(w.t2("result-surveyed", "all", answers, "n", satisfied)),
     };
-    let standing_no = result.standing_no.map(|kind| {
-        w.t(match kind {
-            StandingNo::Resident => "result-no-resident",
-            StandingNo::Supervision => "result-no-supervision",
-            StandingNo::Rectification => "result-no-rectification",
-            StandingNo::Objection => "result-no-objection",
-        })
-    });
+    let standing_no = result.matter.status.caveat.map(|caveat| w.enum_label(caveat));
 
     verdict.into_iter().chain(standing_no).collect()
 }
@@ -129,7 +124,7 @@ pub fn build_card(result: &MatterResult, photos: Option<&PhotoPair>, w: &Locale,
         href,
         title,
         face: build_face(result.title(), photos, result.outcome == Outcome::Failed, w),
-        tag: build_tag(result, w),
+        tag: Some(build_tag(result, w)),
         line: describe_result(result, w),
         facts: vec![name_place(result, w), describe_ending(result, w, today)],
     }

@@ -831,21 +831,21 @@ const NEVER: &[(&str, &str)] = &[
         "the matters of a place are counted wrongly",
         "SELECT COUNT(*) FROM (
              SELECT c.within_id FROM (
-                 SELECT within_id, whole, plan, build, manage, evaluate, share, n FROM matter_count WHERE county_id = $1
+                 SELECT within_id, whole, plan, build, manage, evaluate, share, phase, open_stage, n FROM status_count WHERE county_id = $1
                  UNION ALL
-                 SELECT county_id, TRUE, plan, build, manage, evaluate, share, -1 FROM matter
+                 SELECT county_id, TRUE, plan, build, manage, evaluate, share, phase, COALESCE(open_stage, ''), -1 FROM matter
                  WHERE county_id = $1 AND number IS NOT NULL AND merged_into IS NULL
                  UNION ALL
-                 SELECT township_id, TRUE, plan, build, manage, evaluate, share, -1 FROM matter
+                 SELECT township_id, TRUE, plan, build, manage, evaluate, share, phase, COALESCE(open_stage, ''), -1 FROM matter
                  WHERE county_id = $1 AND number IS NOT NULL AND merged_into IS NULL AND township_id IS NOT NULL
                  UNION ALL
-                 SELECT village_id, TRUE, plan, build, manage, evaluate, share, -1 FROM matter
+                 SELECT village_id, TRUE, plan, build, manage, evaluate, share, phase, COALESCE(open_stage, ''), -1 FROM matter
                  WHERE county_id = $1 AND number IS NOT NULL AND merged_into IS NULL AND village_id IS NOT NULL
                  UNION ALL
-                 SELECT place_id, FALSE, plan, build, manage, evaluate, share, -1 FROM matter
+                 SELECT place_id, FALSE, plan, build, manage, evaluate, share, phase, COALESCE(open_stage, ''), -1 FROM matter
                  WHERE county_id = $1 AND number IS NOT NULL AND merged_into IS NULL
              ) AS c
-             GROUP BY c.within_id, c.whole, c.plan, c.build, c.manage, c.evaluate, c.share HAVING SUM(c.n) <> 0
+             GROUP BY c.within_id, c.whole, c.plan, c.build, c.manage, c.evaluate, c.share, c.phase, c.open_stage HAVING SUM(c.n) <> 0
          ) AS wrong",
     ),
     (

@@ -59,7 +59,7 @@ fn list_bare_titles(pages: &[(String, String)], ground: &str) -> Vec<String> {
             let near: String = text[start..].chars().take(2 * NEAR_CHARS).collect();
             // A fund keeps its name, by which tables are imported and compared.
             let is_fund = text[at + TITLE.len()..].starts_with('：');
-            let is_failed_result = text[at + TITLE.len()..].starts_with("没办成");
+            let is_failed_result = text[at + TITLE.len()..].starts_with("已终止");
             found.extend((!is_fund && !is_failed_result && !near.contains(ground)).then(|| format!("{path}: {near}")));
         }
     }

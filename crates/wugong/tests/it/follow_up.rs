@@ -113,7 +113,7 @@ fn a_no_puts_the_need_back_before_its_office_and_nobody_asks_again() {
         });
         own.get("/mine").ok().says("在供电所那里，待答复");
         done(town, code);
-        own.get("/mine").ok().says("我们来办，灯泡换了");
+        own.get("/mine").ok().says("灯泡换了");
         asked_on(town, "2026-04-26");
         own.get("/").ok().shows("work-kind-follow_up_answer");
         let stale = slip(town, code).form_ending("/mended");
@@ -126,7 +126,7 @@ fn a_no_puts_the_need_back_before_its_office_and_nobody_asks_again() {
             .follow()
             .shows("follow-up-put-back");
         stale.press("is", "done").is(409);
-        own.get("/mine").ok().says("您说还没好，在供电所那里").hides(ASKS);
+        own.get("/mine").ok().shows("caveat-raised_again").says("在供电所那里").hides(ASKS);
         assert!(row(town, code).due.unwrap().day > town.today());
         page_of(&committee(town), &row(town, code)).ok().shows("follow-up-is-back");
         answer(&committee(town), &row(town, code), "线也换了。").is(303);
@@ -236,7 +236,7 @@ fn an_office_owes_its_yes_until_it_is_done() {
             .set("reply", "来换灯泡")
             .send()
             .is(303);
-        slip(town, code).omits("matter-word-build-done");
+        slip(town, code).omits("status-completed");
 
         let report = officer.get("/work/organisation").ok().links("").into_iter().find(|link| link.ends_with("/done"));
         officer

@@ -529,7 +529,7 @@ fn a_new_card_sees_no_request_for_relief_and_is_not_asked_for_a_verdict() {
         form.clone().set("kind", form.values("kind")[0]).set("amount", "1").send().is(303);
         let (_, promise) = crate::promise::asking(town, &target.own);
         let card = sign_in_by_card(town, &town.card(target.id));
-        for (path, words) in [(levy.as_str(), "1元"), ("/mine", "已办完，待确认")] {
+        for (path, words) in [(levy.as_str(), "1元"), ("/mine", "已办结")] {
             target.own.get(path).ok().says(words);
             card.get(path).ok().hides(words);
         }

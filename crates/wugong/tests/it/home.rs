@@ -150,7 +150,7 @@ fn a_road_under_construction_says_so_everywhere() {
         let page = anybody.get(&matter).ok().shows("matter-works-building").says("资金：已落实").omits("postings-over");
         assert!(page.html().contains("<details class=\"fold\">"));
         for end in ["", "/stages/build", "/matters?as=csv"] {
-            anybody.get(&format!("{HOME}{end}")).ok().shows("matter-word-build-open").omits("postings-over");
+            anybody.get(&format!("{HOME}{end}")).ok().says("办理中（共建）").omits("postings-over");
         }
         town.wait_minutes(300 * 24 * 60);
         anybody.get(&matter).ok().shows("matter-works-late");

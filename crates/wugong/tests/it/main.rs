@@ -229,6 +229,7 @@ mod stage_kind;
 mod stage_place;
 mod standby;
 mod statement_limits;
+mod status;
 mod step;
 mod stored_rows;
 mod story;

@@ -747,6 +747,8 @@ const TABLE: &[Row] = &[
     // Topics and talks
     get("/m/{number}/prepare", Who::Here(&[StaffRole::Committee])),
     post("/m/{number}/topic", Who::Here(&[StaffRole::Committee])),
+    get("/m/{number}/end", Who::Here(&[StaffRole::Committee])),
+    post("/m/{number}/end", Who::Here(&[StaffRole::Committee])),
     post("/m/{number}/option", Who::Here(&[StaffRole::Committee])),
     post("/m/{number}/option/{id}/withdraw", Who::Here(&[StaffRole::Committee])),
     post("/m/{number}/step", Who::Here(&[StaffRole::Committee])),
@@ -1781,6 +1783,7 @@ impl Scene {
             ("/m/{number}/we-too", false) => format!("/m/{}/we-too", self.topic_number),
             ("/m/{number}/pictures", false) => format!("/m/{}/pictures", self.topic_number),
             ("/m/{number}/prepare", false) => format!("/m/{}/prepare", self.topic_number),
+            ("/m/{number}/end", false) => format!("/m/{}/end", self.topic_number),
             ("/m/{number}/topic", false) => format!("/m/{}/topic", self.topic_number),
             ("/m/{number}/option", false) => format!("/m/{}/option", self.topic_number),
             ("/m/{number}/step", false) => format!("/m/{}/step", self.topic_number),

@@ -399,7 +399,7 @@ fn what_nobody_has_looked_at_can_be_taken_back_with_everything_in_it() {
         assert!(town.db.read_blocking(town.county, move |tx| store::files::get(tx, audio)).is_err());
         let given = town.read(move |tx| store::people::consent::list_by_need(tx, need.id));
         assert!(given.iter().all(|c| c.withdrawn.is_some()) && !given.is_empty());
-        visitor.get(&format!("/s/{}", code.to_digit_string())).ok().says("已撤回").omits("need-withdraw-sure");
+        visitor.get(&format!("/s/{}", code.to_digit_string())).ok().shows("status-stopped").omits("need-withdraw-sure");
         assert!(town.verify().problems.is_empty());
     });
 }

@@ -155,7 +155,7 @@ fn from_a_helpers_slip_to_an_answer_that_reaches_everybody_who_raised_it() {
         discuss.set("reply", "四月底前清沟，五月开会商量换大管。").send().is(303).follow().ok().says("已答复");
         for code in [first, second] {
             let slip = visitor.get(&format!("/s/{}", code.to_digit_string())).ok();
-            slip.says("已答复").says("四月底前清沟").omits("need-outcome-do").omits("days-over");
+            slip.shows("status-in_progress").says("四月底前清沟").omits("need-outcome-do").omits("days-over");
         }
         // On the phone as a message, with the answer in it.
         let messages = town.messages();

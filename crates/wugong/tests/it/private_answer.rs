@@ -117,7 +117,7 @@ fn a_marked_word_of_a_private_need_or_answer_reaches_no_public_route() {
         refusal.set("reply", &marked("不合条件")).set("own_affair", "1").send().is(303);
 
         let passed = page_of(&committee(town), &raise(town, &marked("户口迁不过来"))).form_ending("/pass-on");
-        passed.set("referred_to", &marked("派出所")).set("reply", &marked("已经问了")).send().is(303);
+        passed.set("referred_to", &marked("派出所")).send().is(303);
 
         let spot = committee(town).get("/needs/spot").ok().form("/needs/spot").set("name", &marked("婆婆"));
         let spot = spot.set("what", &marked("津贴没到")).set("outcome", "answered").set("reply", &marked("月底到"));

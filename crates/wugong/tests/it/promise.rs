@@ -45,6 +45,25 @@ pub fn answer(town: &Town, code: ReceiptCode, due: &str) -> Form {
     form.set("outcome", "do").set("reply", GRAVEL).set("due", due)
 }
 
+/// A promise with a day for the answer "let us discuss it", as earlier releases stored it.
+pub fn store_yes(town: &Town, slip: &str, due: &str) {
+    let need = row(town, ReceiptCode::parse(slip.split('?').next().unwrap()).unwrap());
+    let due = civic::time::Day::parse(due).unwrap();
+
+    town.deed(move |deed| {
+        let matter = deed.get(need.matter)?;
+        let terms = civic::decide::promise::source::PromiseTerms::from_need_answer(
+            &need,
+            &matter,
+            None,
+            Some(due),
+            need.raised,
+        );
+        let promise = terms.unwrap().to_promise(deed.new_id()).unwrap();
+        deed.insert(&promise, civic::record::AuditVerb::Create)
+    });
+}
+
 /// The slip of a public need that waits for its answer.
 pub fn raised(town: &Town, raiser: &Visitor) -> ReceiptCode {
     let code = code_of(&filled(raiser, "巷口有个大坑", "西巷口").send().is(303));
@@ -135,7 +154,9 @@ fn only_a_raiser_judges_and_the_verdict_names_nobody() {
     on_both(|town| {
         let [she, other] = ["李秀英", "王桂兰"].map(|name| town.resident(neighbour(town, name)));
         // Neighbours also judge a small job, so this promise is none.
-        answer(town, raised(town, &she), "2026-04-13").set("outcome", "discuss").send().is(303);
+        let code = raised(town, &she);
+        answer(town, code, "").set("outcome", "discuss").send().is(303);
+        store_yes(town, &code.to_digit_string(), "2026-04-13");
         let promise = newest(town);
         done(&committee(town), &promise).send().is(303);
         let key = Uuid::from_u128(7).to_string();
@@ -154,7 +175,7 @@ fn only_a_raiser_judges_and_the_verdict_names_nobody() {
         she.get(&promise).ok().form_ending("/verdict").press("is", "not").is(303);
         committee(town).get(&promise).ok().shows("promise-disputed").hides("李秀英");
         assert_eq!(
-            count(town, "SELECT COUNT(*) FROM entry WHERE county_id = $1 AND noun = 'promise' AND actor IS NULL"),
+            count(town, "SELECT COUNT(*) FROM entry WHERE county_id = $1 AND noun = 'promise' AND verb <> 'create' AND actor IS NULL"),
             2
         );
     });

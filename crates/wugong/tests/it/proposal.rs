@@ -282,7 +282,7 @@ fn a_meeting_that_decides_a_matter_votes_on_its_backed_proposal_too() {
             .send()
             .is(303);
         assert_eq!(ids(town, "SELECT id FROM matter WHERE county_id = $1 AND merged_into IS NULL").len(), 1);
-        town.visitor().get(&slip).says("已经列为方案").hides(" 采纳");
+        town.visitor().get(&slip).says("已经列为方案").omits_label("adoption-adopted");
         town.visitor().get(&format!("{meeting}/notice")).ok().shows("proposal-unvoted");
         crate::room::motion(&staff, &meeting);
         crate::room::count_form(&staff, &meeting, ["5", "0", "0"]).send().is(303);

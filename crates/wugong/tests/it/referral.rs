@@ -164,7 +164,7 @@ fn an_office_answers_every_raiser_in_its_own_name_and_learns_no_name() {
         assert!(town.messages().last().unwrap().text.starts_with("水管站"));
         town.visitor()
             .get(&format!("/m/{number}"))
-            .says("办好了")
+            .shows("status-completed")
             .open("/m/{number}")
             .ok()
             .says("水管站答复2户")
@@ -297,7 +297,7 @@ fn a_typed_name_replaces_the_preset_office() {
         let (_, office) = station(town);
         let need = raised(town, NeedEntryPoint::Need);
         page_of(&committee(town), &need).form_ending("/pass-on").set("referred_to", "市水务集团").send().is(303);
-        slip(town, &need).says("转给了市水务集团").shows("place-answer-due");
+        slip(town, &need).says("转给了市水务集团").omits("place-answer-due");
         open(&office, &need).is(404);
     });
 }

@@ -203,7 +203,7 @@ fn own_money_that_replaces_a_gift_covers_the_budget_and_the_award_is_only_recalc
         }
 
         let page = town.visitor().get(&claim).ok().says("重算后暂定73,500元").says("按预算重算：73,500元");
-        page.omits("settlement-head-provisional").hides("日清算").omits("claim-head-settled");
+        page.hides("按预算重算：71,000元").hides("日清算").omits("claim-head-settled");
         assert_eq!(town.verify().problems, []);
     });
 }

@@ -68,7 +68,7 @@ fn a_motion_passes_when_over_half_of_those_who_came_raise_their_hands() {
         let page = keeper.get(&format!("{meeting}/motions")).ok();
         page.shows("outcome-passed").says("35户").says("怕水排到后墙");
         keeper.get(&format!("{meeting}/roll")).ok().form_ending("/close").send().is(303);
-        town.visitor().get(&format!("/m/{number}")).ok().says("议过了");
+        town.visitor().get(&format!("/m/{number}")).ok().shows("plan-state-deliberated");
         town.visitor().get(&meeting).ok().hides("葛长");
         assert_eq!(town.verify().problems, []);
     });

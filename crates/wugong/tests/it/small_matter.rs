@@ -45,7 +45,7 @@ fn follow(who: &Visitor, page: &Page, part: &str) -> Page {
 }
 
 impl<'t> Road<'t> {
-    /// A need that the clerk has answered with a yes and no day.
+    /// A need that the clerk has answered, without a day.
     fn begin(town: &'t Town, outcome: &str) -> Self {
         crate::cash::opened(town, "20000");
         Self::begin_without_book(town, outcome)
@@ -100,19 +100,19 @@ impl<'t> Road<'t> {
     }
 
     fn talk(&self, point: &str) {
-        let page = take_task(&self.clerk, "/done").open("/m/{number}/job").ok();
         self.send(
-            follow(&self.clerk, &page, "/talks/new").form("/talks/new").tick("agreed", "1"),
+            follow(&self.clerk, &self.job_page(), "/talks/new").form("/talks/new").tick("agreed", "1"),
             &[("point_0", point)],
         );
     }
 
     fn arrange(&self, doer: &str) {
+        self.send(self.prepare_job(doer), &[("due", "2026-04-30")]);
+    }
+
+    fn prepare_job(&self, doer: &str) -> Form {
         self.talk("修六级石台阶，花2500元");
-        self.send(
-            attach(self.job_page().form_ending("/job"), "before", 1).set("doer", doer).tick("is_agreed", "1"),
-            &[("due", "2026-04-30")],
-        );
+        attach(self.job_page().form_ending("/job"), "before", 1).set("doer", doer).tick("is_agreed", "1")
     }
 
     fn report(&self, page: &Page, more: &[(&str, &str)]) {
@@ -181,10 +181,14 @@ impl<'t> Road<'t> {
         assert!(slip.html().contains("/photo"));
         self.send(Self::verdict_form(&slip).unwrap().pressed("is", "done"), &[]);
 
-        self.public(MATTER).says("办好了").shows("summary-confirmed").says("受益的是塘边12户").omits("stage-later");
+        self.public(MATTER)
+            .shows("status-completed")
+            .shows("summary-confirmed")
+            .says("受益的是塘边12户")
+            .omits("stage-later");
         self.public(HOME).click("办好了1件").ok().says("塘边要修");
         self.public("/p/429990101201/overview").says("全部1件");
-        self.public(&format!("{HOME}/week")).says("办好了");
+        self.public(&format!("{HOME}/week")).shows("status-completed");
         self.public(&format!("{HOME}/stages/decide")).hides("塘边要修");
         assert_eq!(self.town.verify().problems, []);
 
@@ -316,7 +320,7 @@ fn the_doer_reports_and_only_a_neighbours_own_word_counts() {
         say("not");
         road.supervise(&["/look"]);
         assert_eq!(road.stages(), [Open, Ahead, Ahead, Ahead]);
-        road.public(&road.slip).omits("matter-word-build-done");
+        road.public(&road.slip).omits("status-completed");
         road.public(MATTER).omits("days-over");
         road.public(&job.path).shows("promise-disputed");
         assert_eq!(town.verify().problems, []);
@@ -365,20 +369,20 @@ fn the_yards_sum_limits_the_job_and_supervisions_doubt_holds_its_bill() {
             .is(303);
         road.send(road.clerk.get(&job.path).form_ending("/done"), &[("note", "已整改")]);
         approval.send().is(422).shows("refusal-bill-job-doubted");
-        road.public(MATTER).says("根本没做").omits("matter-word-build-done");
+        road.public(MATTER).says("根本没做").omits("status-completed");
 
         road.supervise(&["/look"]);
         road.approve();
         road.supervise(&["/check"]);
         road.pay();
-        road.public(MATTER).says("办好了");
+        road.public(MATTER).shows("status-completed");
     });
 }
 
 #[test]
 fn on_the_day_of_its_meeting_a_matters_row_leads_to_the_meeting() {
     on_both(|town| {
-        let road = Road::begin(town, "discuss");
+        let road = Road::begin(town, "do");
         let call = road.clerk.get("/talks/call?matter=ZX-2026-001").ok().form("/talks/call");
         call.set("venue", "葛家院子").set("held_on", "2026-04-13").send().is(303);
         let buttons = |label| road.clerk.get("/work").ok().links(label);
@@ -391,13 +395,18 @@ fn on_the_day_of_its_meeting_a_matters_row_leads_to_the_meeting() {
 }
 
 impl Road<'_> {
-    /// A second raiser gets a promise with a day, which no job takes the place of.
+    /// A second raiser gets a promise with a day.
     fn promise_more(&self) {
         let form = self.public("/need?at=429990101201-H01&door=need").need_form().set("what", "塘边不好走");
         let need = crate::need::row(self.town, crate::need::code_of(&form.send().is(303)));
         let merge = crate::need_work::page_of(&self.clerk, &need).form_ending("/merge").untick("share_answer", "1");
         let answer = merge.set("number", "ZX-2026-001").send().is(303).follow().form_ending("/answer");
         answer.set("outcome", "do").set("due", "2026-04-15").send().is(303);
+    }
+
+    /// The job is only a part of what the second raiser was promised.
+    fn arrange_part(&self, doer: &str) {
+        self.send(self.prepare_job(doer).tick("is_part", "1"), &[("due", "2026-04-30")]);
     }
 
     fn draft_disclosure(&self) -> Page {
@@ -419,8 +428,8 @@ fn whoever_confirms_a_job_settles_the_ticked_promises_and_their_lateness_stays()
     for is_unticked in [false, true] {
         on_both(|town| {
             let road = Road::begin(town, "discuss");
-            road.arrange(COUNCIL);
             road.promise_more();
+            road.arrange_part(COUNCIL);
             assert_eq!(road.count_open_promises(), 2);
 
             town.at("2026-04-25 9:00");
@@ -457,9 +466,9 @@ fn whoever_confirms_a_job_settles_the_ticked_promises_and_their_lateness_stays()
 fn no_result_settles_a_promise_with_a_residents_no() {
     on_both(|town| {
         let road = Road::begin(town, "discuss");
-        road.arrange("村委会");
         road.promise_more();
         let other = crate::promise::newest(town);
+        road.arrange_part("村委会");
         crate::promise::done(&road.clerk, &other).send().is(303);
         road.public(&road.slip).form_ending(&other).press("is", "not").is(303);
 
@@ -500,9 +509,9 @@ fn a_book_that_opens_later_asks_for_the_bill_and_the_disclosure_counts_the_cost_
 fn an_acceptance_settles_what_the_report_left_open() {
     on_both(|town| {
         let road = Road::begin(town, "discuss");
-        road.promise_more();
         road.talk("修六级石台阶，花5000元");
         road.vote();
+        crate::promise::store_yes(town, road.slip.trim_start_matches("/s/"), "2026-05-01");
         town.at("2026-05-14 9:00");
         sweep(town);
         let job = attach(road.job_page().form_ending("/job"), "before", 1);

@@ -1,7 +1,6 @@
 //! The gate before a stage: what must be there, what is let pass and by whom, and the register of it.
 
-use crate::page::{Page, Visitor};
-use crate::town::{Town, on_both};
+use crate::town::on_both;
 use civic::people::standing::StaffRole;
 use civic::rules::DecisionBody;
 

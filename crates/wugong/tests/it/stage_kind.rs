@@ -14,7 +14,7 @@ use civic::stage::{Stage, StageState, StageStates};
 use civic::token::StrEnum;
 use store::lifecycle::matter::{self, PlaceListScope, ProgressFilter};
 
-fn change_kind(town: &Town, who: &Visitor, number: &str, kind: &str) -> Page {
+fn change_kind(who: &Visitor, number: &str, kind: &str) -> Page {
     let gate = format!("/m/{number}/stages/build");
     who.insist(&gate, &format!("{gate}/kind"), &[("kind", kind)])
 }
@@ -70,7 +70,7 @@ impl<'t> Walk<'t> {
             .set("reason", "请不到人")
             .send()
             .is(303);
-        walk.page("").shows("matter-given-up").omits("matter-now-build-open");
+        walk.page("").shows("matter-given-up").shows("status-stopped");
         walk.shut("manage", "决议里答应的事都办到了");
         assert_eq!(walk.matter().stages.build, StageState::Open);
         walk
@@ -264,7 +264,7 @@ fn a_rule_is_tried_for_thirty_days_and_shared_without_a_waiver() {
         town.at("2026-05-12 23:00");
         walk.shut("evaluate", "试行期满了");
         walk.page("/stages/evaluate").says("要等到5月13日");
-        walk.page("").shows("matter-now-rule-manage");
+        walk.page("").shows("status-completed");
         assert!(walk.next().is_empty());
         town.at("2026-05-13 0:10");
         walk.surveyed();
@@ -304,7 +304,7 @@ fn works_with_a_project_stay_works_whoever_asks() {
         let (who, passed, _) = crate::project::building(town);
         for who in [who, town.staff(StaffRole::Township, town.township)] {
             who.get(&format!("/m/{}/stages/manage", passed.number)).ok().omits("kind-wrong");
-            change_kind(town, &who, &passed.number, "service").is(422).shows("refusal-kind-project");
+            change_kind(&who, &passed.number, "service").is(422).shows("refusal-kind-project");
         }
     });
 }
@@ -315,8 +315,8 @@ fn after_a_resolution_only_the_township_drops_the_conditions_of_works_and_no_pro
         let (who, passed, ..) = resolved_and_posted(town);
         let draft = crate::project::draft(&who, &passed.number, "青农财〔2026〕15号");
         let another = who.get(&format!("/m/{}/project", passed.number)).ok().form_ending("/project");
-        change_kind(town, &who, &passed.number, "service").is(422).shows("refusal-kind-decided");
-        change_kind(town, &town.staff(StaffRole::Township, town.township), &passed.number, "service").is(303);
+        change_kind(&who, &passed.number, "service").is(422).shows("refusal-kind-decided");
+        change_kind(&town.staff(StaffRole::Township, town.township), &passed.number, "service").is(303);
         town.visitor().get(&format!("/m/{}", passed.number)).ok().says("按服务类程序办理");
         who.get(&draft).ok().form_ending("/publish").send().shows("refusal-project-not-works");
         crate::project::road(crate::project::said(another), "").send().is(422).shows("refusal-project-not-works");
@@ -328,7 +328,7 @@ fn after_a_resolution_only_the_township_drops_the_conditions_of_works_and_no_pro
 fn a_service_that_turns_out_to_be_works_passes_the_gates_of_works() {
     on_both(|town| {
         let walk = Walk::managed(town, "service");
-        change_kind(town, &committee(town), &walk.passed.number, "works").is(303);
+        change_kind(&committee(town), &walk.passed.number, "works").is(303);
         assert_eq!(walk.matter().stages, StageStates::NONE_STARTED);
         walk.shut("build", "每项支出都有资金来源");
         walk.shut("manage", "工程验收合格");
@@ -413,7 +413,7 @@ fn works_that_go_on_by_waivers_show_each_one_and_are_not_called_built() {
             .visitor()
             .get(&matter)
             .shows("matter-now-not-accepted")
-            .omits("matter-now-manage-open")
+            .omits("status-completed")
             .omits("matter-next-manage")
             .html();
         let later = html.split_once("<li id=\"build\"").unwrap().1;

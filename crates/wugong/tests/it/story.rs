@@ -119,7 +119,7 @@ fn both_have_their_answer_in_time(here: &Village<'_>, [first, second]: [ReceiptC
     here.town.at("2026-04-15 9:00");
     let asked = row(here.town, first);
     for code in [first, second] {
-        here.anybody.get(&slip(code)).ok().says("已答复").says("四月底前清沟").omits("days-over");
+        here.anybody.get(&slip(code)).ok().shows("status-in_progress").says("四月底前清沟").omits("days-over");
     }
     // The neighbour reads it on the phone; the helper carries it to the woman without one.
     let messages = here.town.messages();

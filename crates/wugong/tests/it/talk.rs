@@ -95,7 +95,7 @@ fn a_talk_about_two_matters_is_called_held_read_back_and_hung_on_the_wall() {
             assert_eq!(pages(file_of(&anybody.get(&format!("{talk}/{paper}")))), 1);
         }
         anybody.get(&format!("/promises?at={HAMLET}")).ok().says("先拉道绳子").says("4月20日");
-        anybody.get(&format!("/m/{drain}")).ok().says("议过了").hides("要开屋场会");
+        anybody.get(&format!("/m/{drain}")).ok().shows("plan-state-deliberated").hides("要开屋场会");
         town.put_organisation(civic::people::organisation::OrganisationKind::Office, "水利站", town.village);
         keeper.get(&wrong).form_ending("/correct").set("taken_by", "水利站").send().is(303);
         anybody.get(&format!("/promises?at={HAMLET}")).ok().says("沟要挖深");
@@ -291,7 +291,7 @@ fn a_talk_that_nobody_ended_is_held_by_its_points_or_lapses() {
         anybody.get(&format!("/m/{pond}")).shows("talk-unrecorded").hides("要开屋场会");
         sweep(town, "2026-04-13 9:01");
         anybody.get(&held).says("开完了").omits("talk-is-agreed");
-        anybody.get(&format!("/m/{drain}")).says("议过了");
+        anybody.get(&format!("/m/{drain}")).shows("plan-state-deliberated");
         ending(&town.staff(StaffRole::Committee, town.village), &held)
             .set("kept_by", "小熊")
             .press("agreed", "1")

@@ -140,7 +140,7 @@ fn a_yard_meeting_asks_for_five_things_and_its_points_are_followed_up() {
         blank.form("/talks/new").set("kept_by", "小熊").set("talk_form", "yard").send().is(422).says("至少填写一条");
         let talk = hold_talk(&keeper, &number);
         town.visitor().get(&talk).ok().says("路要高出门前沟").omits("point-nobody");
-        town.visitor().get(&format!("/m/{number}")).ok().says("屋场会").says("议过了");
+        town.visitor().get(&format!("/m/{number}")).ok().says("屋场会").shows("plan-state-deliberated");
         let settle = committee
             .get(&talk)
             .ok()

@@ -250,7 +250,7 @@ fn one_form_resolves_certifies_and_posts_all_motions_of_a_meeting_or_none() {
         assert!(
             who.get(&format!("/m/{number}"))
                 .ok()
-                .shows("matter-now-posted")
+                .shows("plan-state-posted")
                 .html()
                 .contains("会上定的：修西巷的路\n装两盏路灯")
         );

@@ -65,7 +65,7 @@ fn households_get_the_same_public_message_once_and_none_in_a_week_without_news()
         assert!(sent(town, "2026-04-16").is_empty());
         let texts = sent(town, FRIDAY);
         assert!(texts.len() == 2 && texts[0] == texts[1] && !texts[0].contains("低保"), "{texts:?}");
-        for words in ["停水一天", "巷口的坑", "办好了", &format!("{HOME} "), "/stop "] {
+        for words in ["停水一天", "巷口的坑", "已办结", &format!("{HOME} "), "/stop "] {
             assert!(texts[0].contains(words), "{words}: {texts:?}");
         }
         let own = town.resident(people[0]);
@@ -169,7 +169,7 @@ fn every_reader_gets_the_same_card_and_reading_writes_nothing() {
         for who in &readers {
             let notices = who.get("/announcements?at=429990101201-H01");
             for page in [notices.choose("week-link"), notices.choose("loud-today").click("这一周的")] {
-                page.ok().says("柳塆这一周").says("停水一天").says("办好了");
+                page.ok().says("柳塆这一周").says("停水一天").says("已办结");
             }
         }
         assert!(rows() == before, "reading left a trace");

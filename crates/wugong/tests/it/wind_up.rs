@@ -132,18 +132,19 @@ impl<'t> Works<'t> {
         self.payment(path).send().is(303);
     }
 
-    fn expect_everywhere(&self, label: &str) {
+    /// Pages of the matter print its `status`, and those of the project its `label`.
+    fn expect_everywhere(&self, status: &str, label: &str) {
         let anybody = self.town.visitor();
-        for page in [
-            "/p/429990101201/matters",
-            "/p/429990101201/matters?as=csv",
-            "/projects?at=429990101201",
-            &self.path,
-            &format!("/m/{}", self.number),
+        for (page, label) in [
+            ("/p/429990101201/matters", status),
+            ("/p/429990101201/matters?as=csv", status),
+            (&format!("/m/{}", self.number), status),
+            ("/projects?at=429990101201", label),
+            (&self.path, label),
         ] {
             anybody.get(page).ok().says(label).omits("matter-next-build").hides("/pledge");
         }
-        anybody.get("/p/429990101201-H01").ok().omits("matter-word-build-open").hides("/pledge");
+        anybody.get("/p/429990101201-H01").ok().hides("/pledge");
         anybody.get("/p/429990101201/stages/build").ok().hides("/pledge");
         anybody.get("/api/v1/projects").ok().says("ground").hides("holds");
         assert_eq!(self.town.verify().problems, []);
@@ -157,7 +158,7 @@ fn stopped_works_pay_their_debts_and_return_the_gifts_in_proportion() {
         works.begin();
         let earlier = bill::sent(&works.bill("150"));
         works.stop();
-        works.expect_everywhere("已停建");
+        works.expect_everywhere("已终止", "已停建");
 
         bill::sign(town, &earlier);
         works.payment(&earlier).send().is(303);
@@ -310,7 +311,7 @@ fn an_overturn_shows_everywhere_and_the_township_rules_on_payments() {
         let pledge = giver.get(&format!("{}/pledge?kind=cash", works.path)).form_ending("/pledge").set("amount", "50");
         uphold(town, &works.posting);
 
-        works.expect_everywhere("已失效");
+        works.expect_everywhere("决议失效", "已失效");
         pledge.send().is(422).shows("refusal-ground-fallen");
         town.visitor().get(&format!("/api/v1{}", works.path)).says(r#""state":"planned","ground":"overturned""#);
 
@@ -321,7 +322,7 @@ fn an_overturn_shows_everywhere_and_the_township_rules_on_payments() {
         rule(town, "pay");
         payment.send().is(303);
         works.pay_through_township(&bill::sent(&works.bill("50")));
-        works.expect_everywhere("已失效");
+        works.expect_everywhere("决议失效", "已失效");
     });
 }
 
@@ -443,7 +444,7 @@ fn verify_finds_a_stale_ground_and_an_upgrade_derives_it() {
 
         store::wait::rebuild_pending_tasks(&town.db, town.county).unwrap();
         take_task(&works.clerk, "account_write");
-        works.expect_everywhere("已停建");
+        works.expect_everywhere("已终止", "已停建");
     });
 }
 

@@ -18,7 +18,9 @@ fn find_breaches(path: &str, source: &str, messages: &str) -> Vec<String> {
     };
 
     list_quoted(source, ".hides(\"")
-        .filter(|words| !words.is_ascii() && messages.contains(words) && !is_typed(words))
+        .filter(|words| {
+            words.chars().any(|c| c.is_alphabetic() && !c.is_ascii()) && messages.contains(words) && !is_typed(words)
+        })
         .map(|words| format!("{path} hides {words}, which a message says: name its key with `omits`"))
         .collect()
 }

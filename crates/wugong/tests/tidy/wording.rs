@@ -145,7 +145,7 @@ const NOT_REMOVED: &[(&str, &str)] = &[
       activity.open_to acceptance.level acceptance.verdict attendance claim.scheme claim.there settlement.scheme settlement.there contribution.sort
       option_note.verdict idea.desk idea.fault point.advice resource.side resource.trade resource.introductions annual_report.figures *figure
       contribution.tenure convocation.convener convocation.petition_by entry entry_salt attic_entry file honour.consent inspection.finding
-      matter.categories matter.plan matter.build matter.manage matter.evaluate matter.share matter_count meeting.body meeting.form
+      matter.categories matter.plan matter.build matter.manage matter.evaluate matter.share matter.phase matter.caveat status_count meeting.body meeting.form
       motion.item motion.outcome motion_count.base_of motion_count.measure motion_count.outcome need.via need.who need.affected
       backup_stamp heard_count need.category need.door remit.category referral.step referral.from_desk referral.rung
       need.desk need.sorting need.pressing need.adoption objection.outcome overview panel.changes panel_file conversation_file point.outcome

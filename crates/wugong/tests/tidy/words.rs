@@ -15,6 +15,7 @@ const NOT_SHOWN: &[(&str, &str)] = &[
     ("alert-state", "the slip says it in a sentence"),
     ("danger-state", "the slip says it in a sentence"),
     ("failure-evidence", "decides what a failed message says about its carrier"),
+    ("phase", "pages print its word"),
     ("file-kind", "decides who may open a file"),
     ("hash-kind", "stands in the record for programs"),
     ("job-state", "for the operator's tools"),

@@ -1,9 +1,8 @@
 //! Tells the followers of a matter, at most once a day, that it has moved on.
 
 use crate::{App, Error, Lang, Result};
-use civic::lifecycle::matter::{DecisionStageState, Matter};
+use civic::lifecycle::matter::Matter;
 use civic::revision::RevisablePageKind;
-use civic::stage::StageState;
 use civic::time::Day;
 use civic::wait::PendingTaskKind;
 use store::lifecycle::matter;
@@ -15,12 +14,6 @@ use store::{Tx, UnauditedWriteReason, messages};
 const TRANSACTIONS_PER_RUN_MAX: usize = 10;
 
 const REVISIONS_READ_MAX: u32 = 100;
-
-pub fn is_finished(matter: &Matter) -> bool {
-    matter.plan == DecisionStageState::Closed
-        || matter.stages.share == StageState::Done
-        || (matter.is_small && matter.is_work_done())
-}
 
 /// The matter's latest correction, its state and its next public step, in Chinese. Turns and inspections recur, and are no news.
 pub fn describe_progress(tx: &mut Tx<'_>, app: &App, matter: &Matter, today: Day) -> Result<String> {
@@ -39,7 +32,7 @@ pub fn describe_progress(tx: &mut Tx<'_>, app: &App, matter: &Matter, today: Day
 
     Ok(w.join_list(&[
         &corrected.unwrap_or_default(),
-        &super::format_state_label(matter.plan, matter.stages, matter.ground, &w),
+        &super::format_status(matter.status, &w),
         &next.unwrap_or_default(),
     ]))
 }
@@ -63,7 +56,7 @@ fn notify_follower(tx: &mut Tx<'_>, app: &App, one: Follower, today: Day) -> Res
         );
         messages::enqueue(tx, &message, app.now(), &mut app.entropy())?;
     }
-    if !is_finished(&matter) {
+    if matter.status.phase.is_open() {
         follower::upsert(tx, &Follower { matter: matter.id, told, ..one }, today)?;
     }
     Ok(has_moved)

@@ -1,30 +1,19 @@
-//! This module formats a matter's short state label, and holds its timeline and the writes that advance it.
+//! Words a matter's status, and holds its timeline and what its page loads.
 
 pub mod followers;
 pub mod page_data;
 pub mod timeline;
 
 use crate::Locale;
-use civic::ground::Ground;
-use civic::lifecycle::matter::DecisionStageState;
-use civic::stage::{Stage, StageState, StageStates};
-use civic::token::StrEnum;
+use civic::lifecycle::status::MatterStatus;
 
-/// The translation key suffix for the current stage, such as `build-open`; `None` in the first stage.
-pub fn current_stage_translation_key(stages: StageStates) -> Option<String> {
-    stages.current_stage().map(|stage| format!("{}-{}", stage.as_str(), stages.get(stage).as_str()))
-}
+/// The only wording of a status. Every page, file and message that names a matter or a need prints this.
+pub fn format_status(status: MatterStatus, w: &Locale) -> String {
+    let word = w.enum_label(status.phase.word());
+    let word = match status.find_stage_in_hand() {
+        Some(stage) => w.t2("status-with-stage", "status", word, "stage", w.enum_label(stage)),
+        None => word,
+    };
 
-/// A short label for a matter's overall state. Use it wherever a matter is listed, because `plan` describes only the
-/// first stage.
-pub fn format_state_label(plan: DecisionStageState, stages: StageStates, ground: Ground, w: &Locale) -> String {
-    if !ground.holds() {
-        return w.enum_label(ground);
-    }
-
-    let Some(key) = current_stage_translation_key(stages) else { return w.enum_label(plan) };
-    let word = w.t(&format!("matter-word-{key}"));
-
-    let is_past_building = stages.build == StageState::Done && stages.current_stage() != Some(Stage::Build);
-    if is_past_building { w.join_list(&[&w.t("matter-word-build-done"), &word]) } else { word }
+    w.join_list(&[&word, &status.caveat.map(|caveat| w.enum_label(caveat.word())).unwrap_or_default()])
 }

@@ -229,11 +229,11 @@ fn build_decision_stage_events(loaded: &MatterPageData, said: TimelineFormatCont
                 details.push(EventDetail::Text(w.t1("matter-reason", "text", reason)));
             }
             let who = loaded.trail.answerer_name(day, w);
-            let say = match public.adoption.filter(|_| !crate::intake::proposal::is_left_to_meeting(one)) {
+            let say = match crate::intake::need::format_adoption(one, w) {
                 Some(adoption) if together.len() > 1 => {
-                    w.t3("matter-answered-many", "who", who, "n", together.len(), "what", w.enum_label(adoption))
+                    w.t3("matter-answered-many", "who", who, "n", together.len(), "what", adoption)
                 }
-                Some(adoption) => w.t2("matter-answered-as", "who", who, "what", w.enum_label(adoption)),
+                Some(adoption) => w.t2("matter-answered-as", "who", who, "what", adoption),
                 None => w.t1("matter-answered", "who", who),
             };
             events.push(TimelineEvent {
@@ -246,6 +246,17 @@ fn build_decision_stage_events(loaded: &MatterPageData, said: TimelineFormatCont
     }
     for one in &loaded.topics {
         let day = one.opened.unwrap_or(one.created);
+        let dropped = one.reason.as_ref().zip(one.ended).map(|(reason, ended)| TimelineEvent {
+            id: format!("topic-dropped-{}", one.id),
+            say: w.t1("matter-topic-dropped", "reason", reason),
+            is_pinned: true,
+            ..TimelineEvent::on_day(ended, w, today)
+        });
+        if dropped.is_some() && one.opened == one.ended {
+            events.extend(dropped);
+            continue;
+        }
+
         let mut details = vec![EventDetail::Text(one.background.clone())];
         let rows: Vec<Vec<String>> = loaded
             .options
@@ -283,6 +294,7 @@ fn build_decision_stage_events(loaded: &MatterPageData, said: TimelineFormatCont
             details,
             ..TimelineEvent::on_day(day, w, today)
         });
+        events.extend(dropped);
     }
     events.extend(crate::decide::competence::build_events(&loaded.rounds, w, today));
     events.extend(crate::decide::topic::timeline::build_pre_decision_step_events(&loaded.steps, w, today));

@@ -4,7 +4,8 @@ use super::{Paragraph, PhotoPlace, Phrase, Writer};
 use crate::Result;
 use crate::programme::report::format_amount;
 use civic::id::PlaceId;
-use civic::lifecycle::result::{MatterResult, NamedOrganisation, Outcome, StandingNo, Verdict};
+use civic::lifecycle::result::{MatterResult, NamedOrganisation, Outcome, Verdict};
+use civic::lifecycle::status::Caveat;
 use civic::money::Fen;
 use civic::people::practice_base::PracticeBaseTheme;
 use civic::people::standing::StaffRole;
@@ -112,11 +113,12 @@ impl Writer<'_, '_> {
     }
 
     fn tell_standing_no(&self, result: &MatterResult) -> String {
-        let clause = result.standing_no.map(|no| match no {
-            StandingNo::Resident => self.w.t("annual-no-resident"),
-            StandingNo::Supervision => self.w.t("annual-no-supervision"),
-            StandingNo::Rectification => self.w.t("annual-no-rectification"),
-            StandingNo::Objection => self.w.t("annual-no-objection"),
+        let clause = result.matter.status.caveat.map(|caveat| match caveat {
+            Caveat::ResidentsNo => self.w.t("annual-no-resident"),
+            Caveat::SupervisionsNo => self.w.t("annual-no-supervision"),
+            Caveat::Rectification => self.w.t("annual-no-rectification"),
+            Caveat::Objection => self.w.t("annual-no-objection"),
+            Caveat::ResolutionVoid | Caveat::RaisedAgain => self.w.enum_label(caveat.word()),
         });
         self.sentence(clause.as_slice())
     }

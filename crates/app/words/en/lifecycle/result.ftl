@@ -1,6 +1,5 @@
 result-outcome-done = Done
 result-outcome-failed = Not done
-result-disputed = Disputed
 result-place-gap = { ", " }
 result-done-in = done in { $month }
 result-failed-in = stopped in { $month }
@@ -21,10 +20,6 @@ result-unit-days = days
 result-unit-months = months
 result-confirmed = A resident who raised the matter confirmed that it is done.
 result-surveyed = { $n } of { $all } answers were satisfied.
-result-no-resident = A resident said that it is not done yet, and neither she nor the level above has confirmed it since.
-result-no-supervision = Supervision found a fault, and has not passed the work since.
-result-no-rectification = A fault that the evaluation found is not yet mended and rechecked.
-result-no-objection = An objection to the final account waits for its answer.
 results-title = What has changed
 results-year = { $year }
 results-done-count = { $n } done together

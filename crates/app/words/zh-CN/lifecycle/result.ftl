@@ -1,6 +1,5 @@
 result-outcome-done = 办成了
 result-outcome-failed = 没办成
-result-disputed = 还有异议
 result-place-gap = { "" }
 result-done-in = { $month }办成
 result-failed-in = { $month }停办
@@ -21,10 +20,6 @@ result-unit-days = 天
 result-unit-months = 个月
 result-confirmed = 提出这件事的群众确认办好了。
 result-surveyed = 收到{ $all }份评议，{ $n }份满意。
-result-no-resident = 有群众说还没办好，本人和上级都还没有确认办好了。
-result-no-supervision = 监督时查出问题，还没有复查通过。
-result-no-rectification = 评议提出的问题还没有整改完。
-result-no-objection = 对决算的异议还在等答复。
 results-title = 身边的变化
 results-year = { $year }年
 results-done-count = 一起办成{ $n }件事

@@ -3,6 +3,7 @@
 //!
 //! A promise shows no resident. States and limits: `docs/reference/promises.md`.
 
+pub mod joining;
 mod settle;
 pub mod source;
 mod verdict;
@@ -76,7 +77,7 @@ pub struct Promise {
     /// The responsible body or role, as named where the promise was made.
     pub who: Option<String>,
     pub made: Day,
-    /// The promised date, which never changes. `None` if the resolution or meeting point gave no date.
+    /// The promised date, which never moves later. `None` if the resolution or meeting point gave no date.
     pub due: Option<Day>,
     pub state: PromiseState,
     /// The later date announced by staff.
@@ -119,6 +120,8 @@ refusals! {
         Private => Invalid("refusal-promise-private").field("due"),
         /// The answer rejects the need, so it cannot promise a date.
         NotAdopted => Invalid("refusal-promise-not-adopted").field("due"),
+        /// "Let us discuss it" promises no work, and the talk gets its day when it is called.
+        OnlyDiscussed => Invalid("refusal-promise-only-discussed").field("due"),
         /// The promise comes from a work plan task, which only the office that set it can drop.
         Task => Conflict("refusal-promise-task"),
         ReportOnJob => Invalid("promise-report-on-job"),
@@ -314,7 +317,9 @@ impl Waits for Promise {
             && self.due.is_some()
             && self.disputed.is_none()
             && self.organisation.is_none();
-        let listed = listed || self.is_reported_on_its_job();
+        // The job's own task has the later day, if the job took over an earlier one.
+        let has_earlier_day = self.is_reported_on_its_job() && self.expected.is_some();
+        let listed = listed || (self.is_reported_on_its_job() && !has_earlier_day);
         let duty = PendingTask::new_staff_task(PendingTaskKind::PromiseKeep, self.place)
             .with_addressee(
                 self.organisation.map_or(PendingTaskAddressee::Post(self.role), PendingTaskAddressee::Organisation),
@@ -323,7 +328,7 @@ impl Waits for Promise {
             .with_title(&self.title());
         let duty = if self.is_private { duty.with_visibility(PendingTaskVisibility::Staff) } else { duty };
         let duty = duty.with_due_day(self.due).with_pending_since_day(self.disputed.unwrap_or(self.made));
-        let duty = if *at_work {
+        let duty = if *at_work || has_earlier_day {
             self.last_on_time_day().map(|last| duty.with_first_shown_day(last.plus_days(1)))
         } else {
             Some(duty)

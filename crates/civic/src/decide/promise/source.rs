@@ -70,6 +70,11 @@ impl PromiseSource {
         }
     }
 
+    /// Whether it is a side task, such as one from a talk, and not the matter's own work.
+    pub const fn is_errand(self) -> bool {
+        matches!(self, Self::Point(_) | Self::Task(_) | Self::Difference(_))
+    }
+
     /// The id of the resolution, point or task.
     pub const fn id(self) -> Option<Uuid> {
         match self {
@@ -249,11 +254,10 @@ impl PromiseTerms {
         }
     }
 
-    /// Whether this answer adds nothing to an open promise of its matter.
+    /// Whether a job with these terms is promised already.
     pub fn repeats(&self, earlier: &Promise) -> bool {
-        let is_errand = matches!(earlier.source, PromiseSource::Point(_) | PromiseSource::Difference(_));
-        let is_same = earlier.source == self.source && earlier.due == self.due;
-        earlier.is_open() && (is_same || (self.due.is_none() && !is_errand))
+        let is_same_day = self.due == earlier.due || self.due == earlier.expected;
+        earlier.is_open() && earlier.source == self.source && earlier.what == self.what && is_same_day
     }
 
     /// Creates the promise for these terms; `None` if the source is not open.
@@ -359,7 +363,14 @@ pub fn follow_doorstep_job(promise: &Promise, job: &HouseholdWorksJob) -> Promis
         HouseholdWorksState::Done | HouseholdWorksState::Checked => PromiseState::Done,
         HouseholdWorksState::Dropped => PromiseState::GivenUp,
     };
-    Promise { state, ended: job.ended_on.filter(|_| state != PromiseState::Open), ..promise.clone() }
+
+    let is_open = state == PromiseState::Open;
+    Promise {
+        state,
+        ended: job.ended_on.filter(|_| !is_open),
+        expected: promise.expected.filter(|_| is_open),
+        ..promise.clone()
+    }
 }
 
 impl Promise {
@@ -384,17 +395,4 @@ impl Promise {
         let goes_on = self.has_ended_with_works() && works.iter().any(|project| !project.has_ended());
         goes_on.then(|| Self { state: PromiseState::Open, ended: None, ..self.clone() })
     }
-}
-
-/// A job or a resolution says how an earlier yes without a day is kept, and takes its place.
-pub fn replace_bare_yes(new: &Promise, earlier: &[Promise]) -> Option<Promise> {
-    let is_bare =
-        |one: &&Promise| one.source == PromiseSource::Answer && one.is_open() && one.last_on_time_day().is_none();
-    let bare = earlier.iter().filter(is_bare).find(|one| one.matter == new.matter)?;
-    matches!(new.source, PromiseSource::Job(_) | PromiseSource::Resolution(_)).then(|| Promise {
-        id: bare.id,
-        version: bare.version,
-        place: bare.place,
-        ..new.clone()
-    })
 }

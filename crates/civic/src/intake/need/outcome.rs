@@ -1,6 +1,9 @@
 //! The committee's four choices for a need, and which of them are public.
 
-use super::{AdoptionDecision, Need, NeedRefusal, NeedState, OFFICE_NAME_CHARS_MAX, SubmissionChannel, TriageDecision};
+use super::{
+    AdoptionDecision, Need, NeedEntryPoint, NeedRefusal, NeedState, OFFICE_NAME_CHARS_MAX, SubmissionChannel,
+    TriageDecision,
+};
 use crate::id::AccountId;
 use crate::intake::complaint::GovernmentLevel;
 use crate::intake::referral::triage_privately_if_untriaged;
@@ -151,6 +154,8 @@ impl Need {
     }
 
     /// Notes that the committee asked a body without an account. Nothing is published, and the answer stays owed.
+    ///
+    /// The committee is not late for that body. A danger keeps its deadline, and so does a need whose raiser came back.
     pub fn pass_on(&self, own: &Matter, body: &str, by: AccountId, today: Day) -> Result<(Self, Matter), NeedRefusal> {
         if self.is_public() || self.list_outcomes(own).is_empty() {
             return Err(NeedRefusal::State { at: self.state });
@@ -159,6 +164,9 @@ impl Need {
 
         let (need, own) =
             triage_privately_if_untriaged(self, own, today).unwrap_or_else(|_| (self.clone(), own.clone()));
-        Ok((Self { referred_to: Some(body), owner: Some(by), ..need }, own))
+        let stays_due = self.door == NeedEntryPoint::Danger || self.needs_own_answer();
+        let due = need.due.clone().filter(|_| stays_due);
+
+        Ok((Self { referred_to: Some(body), owner: Some(by), due, ..need }, own))
     }
 }

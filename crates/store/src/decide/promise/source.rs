@@ -6,17 +6,19 @@
 use super::{find_by_source, list_by_matter};
 use crate::build::project;
 use crate::decide::point;
+use crate::intake::need;
 use crate::lifecycle::matter;
+use crate::lifecycle::matter_parts::load_if;
 use crate::people::responsibility;
 use crate::programme::work_plan;
-use crate::{Result, UnitOfWork, args, sql};
+use crate::{Result, Tx, UnitOfWork, args, sql};
 use civic::build::doorstep::HouseholdWorksJob;
 use civic::build::project::Project;
 use civic::decide::meeting::{Meeting, MeetingState};
 use civic::decide::objection::{Objection, ObjectionOutcome, ObjectionTarget};
 use civic::decide::point::DiscussionPoint;
 use civic::decide::promise::source::{self as law, PromiseSource, PromiseTerms};
-use civic::decide::promise::{Promise, PromiseState};
+use civic::decide::promise::{Promise, PromiseState, joining};
 use civic::decide::resolution::Resolution;
 use civic::id::{DoorstepId, MatterId, PointId, PromiseId, ResolutionId, TaskId};
 use civic::lifecycle::matter::{DecisionStageState, Matter};
@@ -63,14 +65,62 @@ pub fn insert_promise(uow: &mut UnitOfWork<'_, '_>, mut new: Promise) -> Result<
         _ => {}
     }
 
-    let earlier = match (new.source, new.matter) {
-        (PromiseSource::Job(_) | PromiseSource::Resolution(_), Some(matter)) => list_by_matter(uow.tx, matter)?,
-        _ => Vec::new(),
+    let is_whole_work =
+        matches!(new.source, PromiseSource::Job(_) | PromiseSource::Resolution(_)) && !uow.is_partial_work;
+    let Some(matter) = new.matter.filter(|_| is_whole_work) else { return uow.insert(&new, AuditVerb::Create) };
+
+    let (own, merged): (Vec<_>, Vec<_>) =
+        list_open_yeses(uow.tx, matter)?.into_iter().partition(|yes| yes.matter == new.matter);
+    let saved = match own.first() {
+        Some(yes) => uow.update(&new.take_over(yes), AuditVerb::Change)?,
+        None => uow.insert(&new, AuditVerb::Create).map(|()| new)?,
     };
-    match law::replace_bare_yes(&new, &earlier) {
-        Some(replaced) => uow.update(&replaced, AuditVerb::Change).map(drop),
-        None => uow.insert(&new, AuditVerb::Create),
-    }
+    own.iter().skip(1).chain(&merged).try_for_each(|yes| join_into(uow, saved.id, yes))
+}
+
+/// The answers' promises in a matter, and in those merged with it, that a job or a resolution would take over.
+pub fn list_open_yeses(tx: &mut Tx<'_>, id: MatterId) -> Result<Vec<Promise>> {
+    let living = matter::get_following_merge(tx, id)?;
+    let mut promises = list_by_matter(tx, living.id)?;
+    promises.retain(|promise| promise.source == PromiseSource::Answer && promise.is_open());
+
+    let needs = load_if(!promises.is_empty(), || need::list_by_matter(tx, living.id))?;
+    promises.retain(|promise| promise.is_open_yes(&living, &needs));
+    Ok(promises)
+}
+
+fn join_into(uow: &mut UnitOfWork<'_, '_>, main: PromiseId, yes: &Promise) -> Result<()> {
+    let main = uow.get(main)?;
+    uow.follow(&main, |main| Some(main.absorb(yes)))?;
+    uow.update(&yes.end_as_joined(uow.today), AuditVerb::End).map(drop)
+}
+
+fn find_main_promise(tx: &mut Tx<'_>, id: MatterId) -> Result<Option<Promise>> {
+    let living = matter::get_following_merge(tx, id)?;
+    let promises = list_by_matter(tx, living.id)?;
+    let needs = load_if(!promises.is_empty(), || need::list_by_matter(tx, living.id))?;
+
+    Ok(joining::find_main_promise(&promises, &living, &needs).cloned())
+}
+
+/// Joins into the matter's main promise each other open yes that `is_joined` picks. It gets the yes and the main promise.
+fn join_yeses(
+    uow: &mut UnitOfWork<'_, '_>,
+    id: MatterId,
+    is_joined: impl Fn(&Promise, &Promise) -> bool,
+) -> Result<()> {
+    let Some(main) = find_main_promise(uow.tx, id)? else { return Ok(()) };
+    let yeses = list_open_yeses(uow.tx, id)?;
+
+    yeses
+        .iter()
+        .filter(|yes| yes.id != main.id && is_joined(yes, &main))
+        .try_for_each(|yes| join_into(uow, main.id, yes))
+}
+
+/// A yes beside the main promise of its own matter was kept on purpose, because that job is only a part of it.
+pub(crate) fn join_promises_after_merge(uow: &mut UnitOfWork<'_, '_>, survivor: MatterId) -> Result<()> {
+    join_yeses(uow, survivor, |yes, main| yes.matter != main.matter)
 }
 
 pub(crate) fn sync_promise_with_job(
@@ -95,18 +145,25 @@ pub(crate) fn sync_promise_with_job(
     }
 }
 
-/// Creates the promise made in an answer, and returns it. `None` if an open promise of the matter says as much.
+/// Creates the promise made in an answer, and returns it. `None` if the matter's work is promised already.
 pub fn sync_promise_with_answer(
     uow: &mut UnitOfWork<'_, '_>,
-    clause: &PromiseTerms,
+    terms: &PromiseTerms,
     matter: MatterId,
 ) -> Result<Option<PromiseId>> {
-    if list_by_matter(uow.tx, matter)?.iter().any(|earlier| clause.repeats(earlier)) {
-        return Ok(None);
-    }
-
     let id = uow.new_id();
-    clause.to_promise(id).map(|new| insert_promise(uow, new).map(|()| id)).transpose()
+    let Some(new) = terms.to_promise(id) else { return Ok(None) };
+
+    match find_main_promise(uow.tx, matter)? {
+        Some(main) => uow.follow(&main, |main| Some(main.absorb(&new))).map(|_| None),
+        None => insert_promise(uow, new).map(|()| Some(id)),
+    }
+}
+
+/// A job that costs nothing is only its promise. Writes nothing if that is there already.
+pub fn promise_unpaid_job(uow: &mut UnitOfWork<'_, '_>, terms: &PromiseTerms, matter: MatterId) -> Result<()> {
+    let is_repeated = list_by_matter(uow.tx, matter)?.iter().any(|earlier| terms.repeats(earlier));
+    terms.to_promise(uow.new_id()).filter(|_| !is_repeated).map_or(Ok(()), |new| insert_promise(uow, new))
 }
 
 /// Call it after a matter's title or publicity changed.
@@ -122,13 +179,18 @@ pub fn sync_promises_with_matter(uow: &mut UnitOfWork<'_, '_>, matter: &Matter, 
     Ok(())
 }
 
-/// A released program stored an answer's words as its promise, and did not derive the stages of a small matter.
+/// Earlier releases stored an answer's words as its promise, promised a discussion, and kept a yes beside its job.
 fn upgrade_promise(uow: &mut UnitOfWork<'_, '_>, id: PromiseId) -> Result<()> {
     let Some(matter) = uow.get(id)?.matter else { return Ok(()) };
     uow.stale_stages.insert(matter);
 
     let matter = uow.get(matter)?;
-    sync_promises_with_matter(uow, &matter, AuditVerb::Correct)
+    sync_promises_with_matter(uow, &matter, AuditVerb::Correct)?;
+
+    let needs = need::list_by_matter(uow.tx, matter.merge_target_or_own_id())?;
+    let (promise, today) = (uow.get(id)?, uow.today);
+    uow.follow(&promise, |promise| promise.end_if_only_discussion(&needs, today))?;
+    join_yeses(uow, matter.id, |yes, _| yes.id == id)
 }
 
 /// Creates or updates a resolution's promise. Pass `projects` only when construction has ended, so that the acceptance

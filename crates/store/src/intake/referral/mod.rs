@@ -53,9 +53,10 @@ impl Entity for ReferralStep {
     type Id = ReferralId;
 
     fn cascade(&self, uow: &mut crate::UnitOfWork<'_, '_>, verb: civic::record::AuditVerb) -> Result<()> {
-        need::list_by_matter(uow.tx, self.subject.into())?
-            .iter()
-            .try_for_each(|one| wait::replace_pending_tasks(uow.tx, one))?;
+        for need in need::list_by_matter(uow.tx, self.subject.into())? {
+            wait::replace_pending_tasks(uow.tx, &need)?;
+            uow.stale_statuses.insert(need.matter);
+        }
         wait::refresh_child_pending_tasks::<Inspection>(
             uow.tx,
             sql!("SELECT id FROM inspection WHERE county_id = $1 AND id = $2"),
@@ -114,7 +115,7 @@ pub fn resolve_ticket_id(tx: &mut Tx<'_>, id: Uuid) -> Result<TicketId> {
     )
 }
 
-fn find_last_step(tx: &mut Tx<'_>, subject: Uuid) -> Result<Option<ReferralStep>> {
+pub(crate) fn find_last_step(tx: &mut Tx<'_>, subject: Uuid) -> Result<Option<ReferralStep>> {
     tx.fetch_optional(
         sql!(ReferralStep, "SELECT {} FROM referral WHERE county_id = $1 AND about_id = $2 ORDER BY nth DESC LIMIT 1"),
         args![subject],

@@ -1,6 +1,6 @@
 //! The page on which anybody who is signed in follows a matter by text message.
 
-use app::lifecycle::matter::followers::{describe_progress, is_finished};
+use app::lifecycle::matter::followers::describe_progress;
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -74,7 +74,7 @@ async fn build_page(
     let current = followed.iter().find(|one| one.matter == matter.id).map(|one| describe_number(ctx, one));
     let refusal = check_room(&followed).err().filter(|_| current.is_none());
     let obstacle = refusal.map(|refusal| ctx.locale().refusal_message(&refusal, &ctx.today));
-    let (layout, finished) = (PageLayout::for_place(ctx, &ancestors), is_finished(&matter));
+    let (layout, finished) = (PageLayout::for_place(ctx, &ancestors), !matter.status.phase.is_open());
     Ok(Page(FollowPage {
         layout,
         form,

@@ -1,6 +1,6 @@
 //! The list of a place's matters.
 
-use app::lifecycle::matter::format_state_label;
+use app::lifecycle::matter::format_status;
 use app::{Error, Locale, Result};
 use axum::extract::Path;
 use axum::response::Response;
@@ -42,7 +42,7 @@ pub fn build_matter_rows(lines: &[ListedMatter], ctx: &RequestContext) -> Vec<Ma
             MatterRowView {
                 href: format!("/m/{number}"),
                 title: line.matter.title.clone().unwrap_or_default(),
-                state: format_state_label(line.matter.plan, line.matter.stages, line.matter.ground, &w),
+                state: format_status(line.matter.status, &w),
                 place: line.place_name.clone(),
                 moved: w.format_day(&ctx.zone.local_day_of(line.moved_at), &ctx.today),
             }
@@ -84,7 +84,7 @@ async fn link_late_matters(ctx: &RequestContext, own: &Place, measure: Measure) 
     let today = ctx.today;
     let stage = measure.counted_stage();
     let late = ctx.read_transaction(move |tx| Ok(store::wait::list_late_matters(tx, within, level, today)?)).await?;
-    let count = late.iter().filter(|matter| stage.is_none() || matter.position.open_stage() == stage).count();
+    let count = late.iter().filter(|matter| stage.is_none() || matter.status.stage == stage).count();
 
     let href = format!("/p/{}/figures/late_matters?stage={}", own.code, stage.map(StrEnum::as_str).unwrap_or_default());
     Ok((count > 0).then(|| Chip::Counted(Link::new(href, ctx.locale().t1("place-late", "n", count)), count)))
@@ -245,8 +245,7 @@ pub(crate) async fn build_matter_list(
         Cell::new(matter.title.as_ref()).linked(format!("/m/{}", format_number(matter))).with_face(face)
     });
     list.add_column(Column::state("column-progress").exported_as("list-state"), |ListedMatter { matter, .. }| {
-        Cell::new(format_state_label(matter.plan, matter.stages, matter.ground, &w))
-            .with_track(list_stage_states(matter))
+        Cell::new(format_status(matter.status, &w)).with_track(list_stage_states(matter))
     });
     list.add_column(Column::fact("column-place").exported_as("list-place"), |row| row.place_name.clone());
     list.add_column(Column::fact("column-updated").exported_as("list-moved"), |row| {

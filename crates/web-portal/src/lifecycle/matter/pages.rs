@@ -16,6 +16,7 @@ use civic::decide::resolution::Resolution;
 use civic::intake::need::ReplyDeadlineStatus;
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::{DecisionStageState, Matter};
+use civic::lifecycle::status::Phase;
 use civic::people::place::format_full_place_name;
 use civic::people::responsibility::ResponsibilitySubjectKind;
 use civic::people::standing::{Action, Visibility};
@@ -139,7 +140,7 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
     let we_too = ctx
         .read_transaction(move |tx| web_intake::we_too::render_support_button(tx, &reader, &own, &ancestors))
         .await?;
-    let lead = web_intake::matter_status::describe_matter_state(
+    let lead = web_intake::matter_details::describe_matter(
         &loaded.matter,
         &loaded.built,
         &loaded.after.promises,
@@ -199,11 +200,7 @@ async fn show_matter(ctx: RequestContext, Path(number): Path<String>, fields: Fo
         stages,
         next: w.t(&format!(
             "matter-next-{}",
-            if loaded.matter.ground.holds() {
-                choose_next_step_message_key(&loaded.matter, &loaded.built, &loaded.after.objections)
-            } else {
-                loaded.matter.ground.as_str()
-            }
+            choose_next_step_message_key(&loaded.matter, &loaded.built, &loaded.after.objections)
         )),
         kind: w.t1("kind-is", "kind", w.enum_label(loaded.matter.kind)),
         outcome: describe_outcome(&ctx, &loaded).await?,
@@ -229,7 +226,13 @@ fn choose_next_step_message_key(
 ) -> &'static str {
     let at_work =
         Stage::STAGES_WITH_ENTRY_CONDITIONS.iter().rev().find(|stage| matter.stages.get(**stage) == StageState::Open);
+    let is_settled = !matter.status.phase.is_open() && (matter.status.phase.has_failed() || !matter.is_work_done());
+
     match at_work {
+        _ if !matter.ground.holds() => matter.ground.as_str(),
+        _ if is_settled => "nothing",
+        None if matter.plan == DecisionStageState::Answered && matter.status.phase == Phase::ToDiscuss => "topic",
+        None if matter.plan == DecisionStageState::Answered && matter.status.phase == Phase::ToDecide => "talked",
         _ if matter.stages.share == StageState::Done && matter.kind != MatterKind::Works => "nothing",
         None if matter.plan == DecisionStageState::Disclosed
             && matter.stages.current_stage().is_none()

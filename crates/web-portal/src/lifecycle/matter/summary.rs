@@ -99,28 +99,25 @@ fn describe_mandate(loaded: &MatterPageData, w: &Locale, today: Day) -> String {
 
 fn describe_work(ctx: &RequestContext, work: Option<&Promise>, project: Option<&Project>) -> String {
     let w = ctx.locale();
-    let on = |key, day: Day| w.t1(key, "day", w.format_day(&day, &ctx.today));
     let Some(work) = work else { return String::new() };
+    let on = |key, day: Day| w.t1("promise-progress", "state", w.t1(key, "day", w.format_day(&day, &ctx.today)));
 
-    let progress = |state: String| w.t1("promise-progress", "state", state);
-
-    let state = match (project.and_then(|one| one.built_on).or(work.ended), work.disputed) {
-        _ if !work.is_open() && !work.is_fulfilled() => progress(w.enum_label(work.state)),
-        (_, Some(day)) if work.is_open() => progress(on("promise-disputed", day)),
-        (Some(day), _) => progress(on("summary-done-on", day)),
-        (None, _) => work
-            .due
-            .or(project.map(|one| one.plan.until))
-            .map_or_else(|| w.t("promise-no-day"), |day| on("promise-due", day)),
+    // The head gives the status and the deadline.
+    let news = match (project.and_then(|one| one.built_on).or(work.ended), work.disputed) {
+        (_, Some(day)) if work.is_open() => on("promise-disputed", day),
+        (Some(day), _) if work.is_open() || work.is_fulfilled() => on("summary-done-on", day),
+        _ => String::new(),
     };
     let what = project.map_or_else(|| w.format_title(work), |one| w.format_title(one));
     let who = project.map_or_else(|| responsible_body_name(work, &w), |one| one.plan.lead.clone());
-    w.t3("summary-work", "what", what.trim_end_matches(['。', '.']), "who", who, "state", state)
+
+    let facts = w.join_list(&[&w.t1("promise-doer", "who", who), &news]);
+    w.t2("summary-work", "what", what.trim_end_matches(['。', '.']), "facts", facts)
 }
 
 fn choose_verdict_key(matter: &Matter, work: Option<&Promise>, today: Day) -> &'static str {
     match (matter.stages.evaluate, work) {
-        (_, Some(promise)) if promise.has_standing_no() => "result-no-resident",
+        (_, Some(promise)) if promise.has_standing_no() => "caveat-cause-residents_no",
         (StageState::Open, _) => "matter-next-evaluate",
         (_, Some(one)) if one.state == PromiseState::Confirmed => "summary-confirmed",
         (StageState::Done, _) => "summary-surveyed",

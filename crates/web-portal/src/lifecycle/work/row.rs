@@ -107,6 +107,7 @@ fn format_distinguishing_details(line: &TaskListRow, title: &str, place: &str, c
         .filter(|words| open && format_quote(words, &w) != title);
     let parts = [
         Some(place.to_owned()),
+        one.matter_status.map(|status| app::lifecycle::matter::format_status(status, &w)),
         one.amount.filter(|_| open).map(|amount| w.format_money(&amount)),
         words.map(|words| {
             if gift && one.amount.is_some() { w.t1("work-receipt", "number", words) } else { format_quote(words, &w) }

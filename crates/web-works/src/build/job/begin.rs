@@ -31,6 +31,7 @@ use civic::time::Day;
 use civic::title::Title;
 use civic::token::StrEnum;
 use store::build::{doorstep, procedure};
+use store::decide::promise::source::promise_unpaid_job;
 use store::decide::talk;
 use store::files::FileKind;
 use store::lifecycle::matter_parts::find_parts;
@@ -51,6 +52,7 @@ struct Grounds {
     resolution: Option<Resolution>,
     jobs: Vec<HouseholdWorksJob>,
     steps: ProjectProcedureContext,
+    has_open_yes: bool,
 }
 
 fn find_agreeing_talk(tx: &mut Tx<'_>, matter: MatterId, today: Day) -> Result<Option<Meeting>> {
@@ -84,7 +86,9 @@ fn load_grounds(tx: &mut Tx<'_>, matter: &Matter, today: Day) -> Result<Grounds>
         (None, None) => Mandate::None,
     };
     let notes = talk.as_ref().map(|one| doorstep::list_agreed_notes(tx, one.id)).transpose()?.unwrap_or_default();
-    Ok(Grounds { mandate, talk, notes, has_voted, resolution, jobs: progress.jobs, steps })
+    let has_open_yes = progress.promises.iter().any(|promise| promise.is_open_yes(matter, &progress.needs));
+
+    Ok(Grounds { mandate, talk, notes, has_voted, resolution, jobs: progress.jobs, steps, has_open_yes })
 }
 
 #[derive(Template)]
@@ -103,6 +107,7 @@ struct JobPage {
     obstacle: Option<String>,
     calls_meetings: bool,
     asks_before: bool,
+    has_open_yes: bool,
     sources: Vec<(String, String)>,
     natures: Vec<(String, String)>,
 }
@@ -140,6 +145,7 @@ async fn build_page(
         notes: grounds.notes.clone(),
         obstacle: obstacle.map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         calls_meetings: ctx.is_allowed(Action::PlanProject, &path),
+        has_open_yes: grounds.has_open_yes,
         asks_before: about.matter.before.is_none(),
         sources: w.enum_select_options(&PLAIN_SOURCES),
         natures: w.enum_select_options(ConstructionType::ALL),
@@ -233,11 +239,12 @@ impl JobRequest {
         let related = rule.map(|rule| sum_recent_jobs(&grounds.jobs, &bills, rule, uow.today)).unwrap_or_default();
         let road = choose_job_road(job.estimate, related, grounds.mandate, rule).refuse()?;
 
+        uow.is_partial_work = self.typed.has_value("is_part", "1");
         let mut next = format!("/m/{}", matter.number.as_ref().ok_or(Error::NotFound)?);
         match road {
             JobRoad::Promise => {
                 let terms = PromiseTerms::from_unpaid_job(&job, &matter, uow.today);
-                store::decide::promise::source::sync_promise_with_answer(uow, &terms, matter.id)?;
+                promise_unpaid_job(uow, &terms, matter.id)?;
             }
             JobRoad::Doorstep if !self.typed.has_value("is_agreed", "1") => {
                 return Err(JobRefusal::Unconfirmed).refuse();

@@ -372,6 +372,9 @@ where
         let after = step(uow, &before)?;
         facility::replace_photos(uow.tx, id, &after.photos)?;
         uow.update(&after, verb)?;
+        if after.sheet.manager != before.sheet.manager {
+            store::manage::keeper::assign_named_keeper(uow, &after)?.refuse()?;
+        }
         revision::record_text_revisions(
             uow,
             RevisedPageRef { page: id.uuid(), place: after.place, matter: after.matter },

@@ -52,8 +52,7 @@ async fn build_page(
     let next = matters.last().filter(|_| more).map(|last| last.id);
     let to_item = |one: Matter| {
         let number = one.number?.to_string();
-        let text =
-            w.join_list(&[&number, &app::lifecycle::matter::format_state_label(one.plan, one.stages, one.ground, &w)]);
+        let text = w.join_list(&[&number, &app::lifecycle::matter::format_status(one.status, &w)]);
         Some(ListItemLinkView { href: format!("/m/{number}"), name: one.title?, text })
     };
     let plans = one.allows(ProgrammeStep::Plan)

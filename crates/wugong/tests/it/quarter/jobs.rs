@@ -18,11 +18,11 @@ fn open_job_page(clerk: &Actor<'_>, job: Job, task: &str) -> Page {
 
 /// Returns the page on which the job is arranged.
 fn record_yard_meeting(clerk: &Actor<'_>, job: Job) -> Page {
-    let page = open_job_page(clerk, job, "/done");
-    let notes = clerk.follow(&page, "/talks/new").form("/talks/new");
+    let call = clerk.take_task(job.title, "/talks/call");
+    let notes = clerk.follow(&call, "/talks/new").form("/talks/new");
     clerk.send(notes.set("point_0", &format!("{}，花{}元", job.title, job.yuan)).tick("agreed", "1"));
 
-    clerk.open(&page.path)
+    clerk.take_task(job.title, "/job")
 }
 
 pub fn agree_in_the_yard(village: &Village, job: Job) {

@@ -81,7 +81,7 @@ pub fn merge(village: &Village, words: &str, title: &str) {
 
 pub fn pass_on(village: &Village, words: &str, office: &str) {
     let (clerk, page) = receive(village, words);
-    clerk.send(page.form_ending("/pass-on").set("referred_to", office).set("reply", "已经转过去了"));
+    clerk.send(page.form_ending("/pass-on").set("referred_to", office));
 }
 
 pub fn remove_danger(village: &Village, words: &str, reply: &str) {

@@ -163,6 +163,7 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::ProgrammeClose => by(&["/programmes/{id}/close"]),
         K::ReportPublish => by(&["/annual-reports/{id}"]),
         K::MatterTalk => by(&["/talks/call"]),
+        K::MatterArrange => by(&["/m/{number}/job"]),
         K::MatterDecide => by(&["/meetings/new", "/m/{number}/body"]),
         K::MatterBuild => by(&["/m/{number}/job", "/m/{number}/project"])
             .or_says(&["gate-missing-note"])

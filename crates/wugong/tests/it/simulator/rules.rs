@@ -212,7 +212,7 @@ impl Rule for FinalStepsWarn {
 
 struct NothingIsStranded;
 
-const STRANDED: [(&str, &str); 6] = [
+const STRANDED: [(&str, &str); 5] = [
     ("an ended project holds money without a duty",
         "SELECT p.id FROM project p JOIN purse u ON u.project_id = p.id JOIN cash_cell c ON c.purse_id = u.id
          WHERE p.state IN ('stopped', 'accepted')
@@ -231,17 +231,11 @@ const STRANDED: [(&str, &str); 6] = [
         "SELECT page_id FROM duty WHERE page_id IN fallen AND kind IN ('project_begin', 'project_finish', 'milestone_reach')"),
     ("an unpaid bill has no duty",
         "SELECT id FROM bill WHERE state IN ('signing', 'returned', 'approved') AND id NOT IN (SELECT noun_id FROM duty)"),
-    ("a matter neither ends nor waits",
-        "SELECT id FROM matter m WHERE number IS NOT NULL AND merged_into IS NULL AND outcome IS NULL
-             AND NOT EXISTS (SELECT 1 FROM project WHERE matter_id = m.id AND state = 'stopped')
-             AND (plan <> 'sorted' OR EXISTS (SELECT 1 FROM need WHERE matter_id = m.id AND state = 'sorted'))
-             AND build <> 'done' AND (build = 'open' OR plan NOT IN ('answered', 'closed'))
-             AND NOT EXISTS (SELECT 1 FROM wait w JOIN matter o ON o.id = w.matter_id WHERE m.id IN (o.id, o.merged_into))"),
 ];
 
 impl Rule for NothingIsStranded {
     fn at_end(&mut self, run: &mut Run) {
-        for (fault, sql) in STRANDED {
+        for (fault, sql) in STRANDED.into_iter().chain(crate::status::CONTRADICTIONS) {
             if let Some((id,)) = run.query::<(Uuid,)>(&with_fallen(sql)).first() {
                 run.report(fault.to_owned(), id.to_string());
             }

@@ -89,11 +89,11 @@ fn a_residents_no_stays_on_the_result_until_a_resident_confirms() {
         let form = take_task(&road.clerk, "/done").form_ending("/done");
         assert_eq!(form.value("result_name"), None, "the name is asked once");
         road.send(form, &[("note", "又换了一盏")]);
-        road.public(GALLERY).says("六盏<b>路灯").shows("result-disputed");
-        road.public(MATTER).shows("result-no-resident").omits("summary-ask");
+        road.public(GALLERY).says("六盏<b>路灯").shows("caveat-disputed");
+        road.public(MATTER).shows("caveat-cause-residents_no").omits("summary-ask");
 
         judge("done");
-        road.public(GALLERY).says("六盏<b>路灯").omits("result-disputed");
+        road.public(GALLERY).says("六盏<b>路灯").omits("caveat-disputed");
     });
 }
 
@@ -149,7 +149,7 @@ fn verify_finds_a_changed_outcome() {
 
         let problems = town.verify().problems;
         assert!(
-            matches!(problems[..], [store::record::verify::VerifyProblem::Index { table: "outcome", .. }]),
+            matches!(problems[..], [store::record::verify::VerifyProblem::Index { table: "status", .. }]),
             "{problems:?}"
         );
         store_cost("UPDATE matter SET cost_fen = NULL WHERE county_id = $1");
