@@ -24,7 +24,7 @@ pub mod intake;
 pub mod lifecycle;
 pub mod list_limits;
 pub mod locale;
-mod manage;
+pub mod manage;
 pub mod map;
 pub mod message;
 pub mod metrics;

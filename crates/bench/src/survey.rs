@@ -37,7 +37,7 @@ const REMARK: &str = "一下雨，门前的巷子就积水";
 /// Opens a survey of the whole county. Its roll gains `earlier` invented households, which have all answered.
 fn open_answered_survey(uow: &mut UnitOfWork<'_, '_>, earlier: usize) -> app::Result<SurveyId> {
     let (root, today) = (place::get_root(uow.tx)?, uow.today);
-    let mut roll = survey::load_roll(uow.tx, root.id, (today, today), u16::MAX, today)?;
+    let mut roll = survey::load_roll(uow.tx, root.id, &[], (today, today), u16::MAX, today)?;
     let invented: BTreeSet<HouseholdId> = (0..earlier).map(|_| uow.chance.key().into()).collect();
     let places = roll.households.len();
     roll.households

@@ -6,12 +6,13 @@
 
 use crate::programme::annual_report::{first_day_of_month, first_day_of_year};
 use crate::programme::measure::Measure;
+use crate::small_counts::publishable_group_size;
 use crate::time::Day;
 use crate::token::StrEnum;
 
 /// The columns of the export, each with the name under which its totals are stored and its heading is translated.
 /// Names and order are released, and stored month ends cannot be counted again: only append.
-pub const EXPORTED_MEASURES: [(Measure, &str); 30] = [
+pub const EXPORTED_MEASURES: [(Measure, &str); 32] = [
     (Measure::PublicMatters, "matters"),
     (Measure::Deciding, "deciding"),
     (Measure::Building, "building"),
@@ -42,21 +43,44 @@ pub const EXPORTED_MEASURES: [(Measure, &str); 30] = [
     (Measure::Talks, "talks"),
     (Measure::Results, "results"),
     (Measure::Spent, "spent"),
+    (Measure::Needs, "needs"),
+    (Measure::ConfirmedResults, "confirmed_results"),
 ];
 
 /// The four figures at the head of a place's board.
-pub const HEAD_MEASURES: [Measure; 4] = [Measure::Matters, Measure::Talks, Measure::GivenLabour, Measure::Results];
+pub const HEAD_MEASURES: [Measure; 4] = [Measure::Needs, Measure::Talks, Measure::GivenLabour, Measure::Results];
 /// The events that the table by place counts.
-pub const TABLE_MEASURES: [Measure; 6] =
-    [Measure::Matters, Measure::Talks, Measure::GivenMoney, Measure::GivenLabour, Measure::Results, Measure::Spent];
-/// The kinds into which a board sorts the duties that wait. No duty is of two kinds.
-pub const DELAY_MEASURES: [Measure; 5] = [
-    Measure::WaitingClaims,
-    Measure::OverduePromises,
-    Measure::OverdueAnswers,
-    Measure::OverdueSteps,
-    Measure::LatePrivateDuties,
+pub const TABLE_MEASURES: [Measure; 7] = [
+    Measure::Needs,
+    Measure::Talks,
+    Measure::GivenMoney,
+    Measure::GivenLabour,
+    Measure::Results,
+    Measure::ConfirmedResults,
+    Measure::Spent,
 ];
+/// The kinds into which a board sorts the duties that wait. No duty is of two kinds, and none is a promise.
+pub const DELAY_MEASURES: [Measure; 4] =
+    [Measure::WaitingClaims, Measure::OverdueAnswers, Measure::OverdueSteps, Measure::LatePrivateDuties];
+/// The delays that are counted from their own records.
+pub const LATE_RECORD_MEASURES: [Measure; 2] = [Measure::LatePromises, Measure::BrokenFacilities];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FigureReader {
+    Public,
+    /// Reads the place's work list, and so knows of private needs and of who is late.
+    Staff,
+}
+
+impl FigureReader {
+    /// How many of these private needs the reader's figure includes.
+    pub fn count_shown(self, private_needs: i64) -> i64 {
+        match self {
+            Self::Public => publishable_group_size(private_needs).unwrap_or(0),
+            Self::Staff => private_needs,
+        }
+    }
+}
 
 impl Measure {
     /// Its name in the table `overview`.
@@ -66,7 +90,7 @@ impl Measure {
 
     /// Whether a month stores how things stood at its end. The other totals count events, and add up over months.
     pub fn is_month_end_snapshot(self) -> bool {
-        self.is_state_of_today() || self == Self::Organisations
+        self.is_state_of_today() || matches!(self, Self::Organisations | Self::LatePromises)
     }
 }
 
@@ -93,9 +117,15 @@ impl Period {
         Self { from: first_day_of_month(today).plus_years(-1).plus_months(1), until: today }
     }
 
+    /// Whether a board offers it. Any two other periods could differ by one day, and so date a private need.
+    pub fn is_of_board(self, today: Day) -> bool {
+        self == Self::of_recent_months(today) || Self::of_year(self.from.year(), today) == Some(self)
+    }
+
+    /// The same days. A period that ends with February includes a leap day.
     #[must_use]
     pub fn year_before(self) -> Self {
-        Self { from: self.from.plus_years(-1), until: self.until.plus_years(-1) }
+        Self { from: self.from.plus_years(-1), until: self.until.plus_days(1).plus_years(-1).plus_days(-1) }
     }
 
     #[must_use]
@@ -129,7 +159,13 @@ mod tests {
 
     #[test]
     fn no_two_stored_measures_share_a_name() {
-        let stored: BTreeSet<_> = EXPORTED_MEASURES.iter().map(|(measure, _)| *measure).chain(DELAY_MEASURES).collect();
+        let stored: BTreeSet<_> = EXPORTED_MEASURES
+            .iter()
+            .map(|(measure, _)| *measure)
+            .chain(DELAY_MEASURES)
+            .chain(LATE_RECORD_MEASURES)
+            .chain([Measure::PrivateNeeds])
+            .collect();
         let names: BTreeSet<_> = stored.iter().map(|measure| measure.stored_name()).collect();
         assert_eq!(names.len(), stored.len());
         assert!(TABLE_MEASURES.iter().chain(&HEAD_MEASURES).all(|measure| stored.contains(measure)));

@@ -52,6 +52,7 @@ pub(super) const PROJECT_COST_YUAN_MIN: u32 = 1_000;
 /// Above the pilot villages' threshold for a tender.
 const TENDER_COST_YUAN_MIN: u32 = 5_000;
 const TENDER_DAYS_MIN: i32 = 10;
+const SURVEY_DAYS_LEFT: i32 = 10;
 
 /// The days on which the households work on the programme's works.
 const WORKS_SHIFTS: u32 = 4;
@@ -221,7 +222,7 @@ pub(super) fn generate_complete_project(
     generate_project_up_to_state(book, course, resolution, (ProjectProgress::Ended(ProjectOutcome::Accounted), yuan))
 }
 
-fn generate_project_up_to_state(
+pub(super) fn generate_project_up_to_state(
     book: &mut WriteQueue,
     course: &mut MatterSimulation<'_>,
     resolution: &Resolution,
@@ -308,6 +309,11 @@ fn generate_diary_acceptance_and_award(
     if end == ProjectOutcome::Defects {
         return Ok(());
     }
+    if end == ProjectOutcome::Surveyed {
+        let last_day = course.world.when.today.plus_days(SURVEY_DAYS_LEFT);
+        return share::begin_upkeep_and_survey(book, course, project, (span.day_at_percent(90), last_day)).map(drop);
+    }
+
     // Some projects are only accepted; the others also get upkeep and a survey.
     let mut asked = None;
     if end != ProjectOutcome::Claimed {

@@ -27,7 +27,7 @@ use civic::decide::meeting::{InformalMeetingFormat, Meeting, draft_informal_meet
 use civic::decide::promise::source::PromiseTerms;
 use civic::decide::promise::{Promise, ResidentVerdictOnPromise};
 use civic::decide::talk::close_informal_meeting;
-use civic::id::{CountyId, FileId, MatterId};
+use civic::id::{CountyId, DoorstepId, FileId, MatterId};
 use civic::intake::need::{AdoptionDecision, AnswerForm, Need, NewNeedInput, TriageDecision};
 use civic::intake::referral::HandlingParty;
 use civic::lifecycle::matter::{Category, Matter};
@@ -51,6 +51,8 @@ use uuid::Uuid;
 pub(super) const JOB_DAYS_MAX: i32 = 14;
 /// They are spread evenly from the programme's first day until today.
 const ORDINARY_JOBS: i32 = 104;
+/// These were raised four to ten days ago.
+const JOBS_IN_HAND: i32 = 35;
 /// It has no divisor in common with the number of villages, so that successive jobs lie in different townships.
 const VILLAGE_STEP: usize = 23;
 /// Each paid job stays this far below its estimate.
@@ -141,6 +143,11 @@ impl<'a> JobRun<'a> {
 
     pub(super) fn run_for_need(&self, uow: &mut UnitOfWork<'_, '_>, need: &Need) -> Result<()> {
         let matter = self.answer(uow, need)?;
+        if self.ending == JobEnding::InHand {
+            self.job.payment.map(|payment| self.arrange_paid_job(uow, matter, payment)).transpose()?;
+            return Ok(uow.derive_stages()?);
+        }
+
         let keeper = match self.job.payment {
             Some(payment) => Some(self.do_paid_job(uow, matter, payment)?),
             None => self.end_unpaid_job(uow, matter).map(|()| None)?,
@@ -201,7 +208,7 @@ impl<'a> JobRun<'a> {
         let verdict = match self.ending {
             JobEnding::Confirmed => ResidentVerdictOnPromise::Done,
             JobEnding::Disputed => ResidentVerdictOnPromise::NotYet,
-            JobEnding::Done | JobEnding::GivenUp(_) => return Ok(()),
+            JobEnding::InHand | JobEnding::Done | JobEnding::GivenUp(_) => return Ok(()),
         };
         uow.actor = Actor::ANONYMOUS_OR_SYSTEM;
         let speaker = store::intake::need::list_by_matter(uow.tx, matter)?.first().map(|need| need.id);
@@ -244,8 +251,13 @@ impl<'a> JobRun<'a> {
         Ok(talk)
     }
 
-    /// Returns who did it.
-    fn do_paid_job(&self, uow: &mut UnitOfWork<'_, '_>, matter: MatterId, payment: PaidJob) -> Result<String> {
+    /// Returns the job and who does it.
+    fn arrange_paid_job(
+        &self,
+        uow: &mut UnitOfWork<'_, '_>,
+        matter: MatterId,
+        payment: PaidJob,
+    ) -> Result<(DoorstepId, String)> {
         let doer = match self.village.kind {
             PlaceKind::Community => self.committee_name(),
             _ => format!("{}理事会", self.hamlet.name),
@@ -269,6 +281,12 @@ impl<'a> JobRun<'a> {
         if let Some((branch, help)) = self.branch.zip(payment.help) {
             deliver_help(uow, branch, matter, help, &self.setting.chinese)?;
         }
+        Ok((id, doer))
+    }
+
+    /// Returns who did it.
+    fn do_paid_job(&self, uow: &mut UnitOfWork<'_, '_>, matter: MatterId, payment: PaidJob) -> Result<String> {
+        let (id, doer) = self.arrange_paid_job(uow, matter, payment)?;
 
         self.act(uow, 8, StaffRole::Committee)?;
         let book = store::cash::cashbook::find_serving(uow.tx, self.village.id)?.map(|book| book.id);
@@ -328,13 +346,19 @@ fn run_ordinary_jobs(uow: &mut UnitOfWork<'_, '_>, setting: &JobSetting, village
     let mut villages = villages.iter().cycle().step_by(VILLAGE_STEP);
     let days = when.year.from.days_until(when.today) - JOB_DAYS_MAX;
 
-    for (turn, job) in (0..ORDINARY_JOBS).zip(SMALL_JOBS.iter().cycle()) {
+    for (turn, job) in (0..ORDINARY_JOBS + JOBS_IN_HAND).zip(SMALL_JOBS.iter().cycle()) {
         let fits = |village: &&Place| match find_terrain(village) {
             Some(VillageTerrain::Town) | None => false,
             Some(ground) => job.ground == VillageTerrain::Any || job.ground == ground,
         };
         let village = villages.find(fits).ok_or(Error::NotFound)?;
         let hamlet = place::list_children(uow.tx, village.id, when.today, "", 1)?.pop().ok_or(Error::NotFound)?;
+        if turn >= ORDINARY_JOBS {
+            let run = JobRun::new(setting, *job, village, &hamlet, when.days_ago(4 + turn % 7));
+            JobRun { ending: JobEnding::InHand, ..run }.run(uow)?;
+            continue;
+        }
+
         let raised_on = when.year.from.plus_days(days * (turn + 1) / ORDINARY_JOBS);
 
         let is_helped = job.payment.is_some() || draw.is_true_with_percent_chance(35);
@@ -387,7 +411,7 @@ pub(super) fn generate_small_jobs(
             run.run(uow)?;
         }
 
-        let made = usize::try_from(ORDINARY_JOBS).unwrap_or_default() + recent.len();
+        let made = usize::try_from(ORDINARY_JOBS + JOBS_IN_HAND).unwrap_or_default() + recent.len();
         Ok::<_, Error>(uow.tx.commit_unaudited(UnauditedWriteReason::Nothing, made))
     });
     written.map_err(|error| anyhow::anyhow!("the small jobs of the demo county: {error:?}"))

@@ -33,6 +33,8 @@ use civic::time::Day;
 pub(super) enum ProjectOutcome {
     /// Conditionally accepted; a defect is still open.
     Defects,
+    /// Accepted and kept up, and its survey is running.
+    Surveyed,
     /// Accepted; the award is claimed and pending.
     Claimed,
     /// The award is approved and partly paid; one payment awaits confirmation.

@@ -161,7 +161,8 @@ impl ReportFile {
         let file = if bytes.trim_ascii_start().starts_with(b"{") { read_json(bytes) } else { read_table(bytes) }?;
 
         // A file must hold every measure of its release.
-        let layouts: [fn(Measure) -> bool; 2] = [Measure::is_in_first_layout, Measure::is_in_second_layout];
+        let layouts: [fn(Measure) -> bool; 3] =
+            [Measure::is_in_first_layout, Measure::is_in_second_layout, Measure::is_in_third_layout];
         let layout = layouts.into_iter().find(|has| file.figures.iter().all(|counted| has(counted.figure)));
         let is_sound = |measure: &Measure| {
             let mut own = file.figures.iter().filter(|one| one.figure == *measure);

@@ -3,6 +3,8 @@
 ALTER TABLE matter ADD COLUMN phase TEXT NOT NULL DEFAULT 'new';
 ALTER TABLE matter ADD COLUMN caveat TEXT;
 ALTER TABLE matter ADD COLUMN open_stage TEXT;
+ALTER TABLE matter ADD COLUMN is_confirmed BOOLEAN NOT NULL DEFAULT FALSE;
+CREATE INDEX need_raised ON need (county_id, raised_on);
 
 DROP INDEX matter_failed;
 DROP INDEX matter_at_work;
@@ -30,6 +32,9 @@ CREATE TABLE status_count (
 INSERT INTO status_count (county_id, within_id, whole, plan, build, manage, evaluate, share, phase, open_stage, n)
     SELECT county_id, within_id, whole, plan, build, manage, evaluate, share, 'new', '', n FROM matter_count WHERE n <> 0;
 DROP TABLE matter_count;
+
+-- Totals without the new measures must not pass for current ones.
+DELETE FROM overview WHERE what IN ('counted_day', 'counted_entries');
 
 -- Rebuilding the tasks derives the statuses first, and moves their counts.
 INSERT INTO wait_unfilled (county_id) SELECT id FROM county WHERE TRUE ON CONFLICT DO NOTHING;

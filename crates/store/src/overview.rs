@@ -1,7 +1,7 @@
 //! Totals by place and month. The worker stores them, so that a board's cost does not grow with the county's matters.
 //!
 //! A figure must equal its list, which is read live. So the totals carry the day and the length of the record at which they
-//! were counted, and a board counts its own figures anew until the worker has caught up.
+//! were counted, and `load_totals` counts anew until the worker has caught up.
 
 use crate::lifecycle::matter::{PlaceListScope, ProgressFilter};
 use crate::lifecycle::matter_counts::{self, MatterCounts};
@@ -9,9 +9,9 @@ use crate::people::place;
 use crate::programme::measures;
 use crate::{Db, FromRow, Result, RowReader, Tx, UnauditedWriteReason, args, sql, wait};
 use civic::id::{CountyId, PlaceId};
-use civic::overview::{EXPORTED_MEASURES, HEAD_MEASURES, Period, format_month_key};
+use civic::overview::{EXPORTED_MEASURES, FigureReader, HEAD_MEASURES, Period, format_month_key};
 use civic::people::place::PlaceLevel;
-use civic::programme::annual_report::first_day_of_year;
+use civic::programme::annual_report::{first_day_of_month, first_day_of_year};
 use civic::programme::measure::Measure;
 use civic::stage::Stage;
 use civic::time::Day;
@@ -45,6 +45,28 @@ fn name_first_due(measure: Measure) -> String {
     format!("{}.first_due", measure.stored_name())
 }
 
+/// The part of a month, one year ago, that matches the running month so far.
+fn name_year_ago(measure: Measure) -> String {
+    format!("{}.year_ago", measure.stored_name())
+}
+
+/// Whether its totals count events, and are counted again when a past month changes.
+fn is_recounted(name: &str) -> bool {
+    let exported = EXPORTED_MEASURES.iter().map(|(measure, _)| *measure);
+    exported
+        .chain([Measure::PrivateNeeds])
+        .any(|measure| measure.stored_name() == name && !measure.is_month_end_snapshot())
+}
+
+fn sum_months(period: Period, count: impl Fn(Day) -> i64) -> i64 {
+    (0..).map(|month| period.from.plus_months(month)).take_while(|day| *day <= period.until).map(count).sum()
+}
+
+/// Adds the measure's unlisted part, as far as the reader may know it.
+fn count_for_reader(measure: Measure, reader: FigureReader, count: impl Fn(Measure) -> i64) -> i64 {
+    count(measure) + measure.unlisted_part().map_or(0, |part| reader.count_shown(count(part)))
+}
+
 /// A day as a number that sorts like it, such as 20260412.
 fn encode_day(day: Day) -> i64 {
     i64::from(day.year()) * 10_000 + i64::from(day.month()) * 100 + i64::from(day.day())
@@ -69,11 +91,23 @@ impl MonthlyTotals {
         self.find(day, Measure::PublicMatters.stored_name()).map(|_| self.count_in_month(day, measure))
     }
 
-    /// Sums a measure over the months that the period touches.
-    pub fn sum_in(&self, period: Period, measure: Measure) -> i64 {
-        let months = format_month_key(period.from)..=format_month_key(period.until);
-        let own_name = measure.stored_name();
-        self.0.iter().filter(|((month, name), _)| name == own_name && months.contains(month)).map(|(_, n)| n).sum()
+    /// The figure for the period that was loaded.
+    pub fn sum_in(&self, period: Period, measure: Measure, reader: FigureReader) -> i64 {
+        count_for_reader(measure, reader, |part| sum_months(period, |day| self.count_in_month(day, part)))
+    }
+
+    /// The total of the month a year before `day`. Beside the running month, it ends where that does.
+    pub fn count_year_ago(&self, day: Day, today: Day, measure: Measure) -> i64 {
+        if format_month_key(day) == format_month_key(today) {
+            self.find(today, &name_year_ago(measure)).unwrap_or_default()
+        } else {
+            self.count_in_month(day.plus_years(-1), measure)
+        }
+    }
+
+    /// The figure for the same days of the year before.
+    pub fn sum_year_before(&self, period: Period, today: Day, measure: Measure, reader: FigureReader) -> i64 {
+        count_for_reader(measure, reader, |part| sum_months(period, |day| self.count_year_ago(day, today, part)))
     }
 
     pub fn count_late_matters(&self, today: Day, stage: Stage) -> i64 {
@@ -110,17 +144,62 @@ impl Tally {
     }
 
     /// `statement` gives the monthly totals of one or more measures.
-    fn add_measures(&mut self, tx: &mut Tx<'_>, statement: &'static str, period: Period) -> Result<()> {
+    fn count_measures(
+        &self,
+        tx: &mut Tx<'_>,
+        statement: &'static str,
+        period: Period,
+    ) -> Result<Vec<measures::MonthlyFigure>> {
         let statement =
             if self.level >= PlaceLevel::Village { measures::narrow_to_village(statement) } else { statement };
-        let rows: Vec<measures::MonthlyFigure> =
-            tx.fetch_whole(statement, args![self.within, period.from, period.until, uuid::Uuid::nil()])?;
+        tx.fetch_whole(statement, args![self.within, period.from, period.until, uuid::Uuid::nil()])
+    }
 
-        for measures::MonthlyFigure { area, month, value, measure } in rows {
+    fn add_measures(&mut self, tx: &mut Tx<'_>, statement: &'static str, period: Period) -> Result<()> {
+        for measures::MonthlyFigure { area, month, value, measure } in self.count_measures(tx, statement, period)? {
             let month = if measure.is_month_end_snapshot() { format_month_key(self.today) } else { month };
             self.merge(area, &month, measure.stored_name(), value, i64::saturating_add);
         }
         Ok(())
+    }
+
+    fn add_year_ago(&mut self, tx: &mut Tx<'_>) -> Result<()> {
+        let period = Period { from: first_day_of_month(self.today), until: self.today }.year_before();
+        for figure in self.count_measures(tx, measures::MONTHLY_OF_HEAD.as_str(), period)? {
+            self.add_today(figure.area, &name_year_ago(figure.measure), figure.value);
+        }
+        Ok(())
+    }
+
+    fn add_board(&mut self, tx: &mut Tx<'_>, period: Period) -> Result<()> {
+        self.add_measures(
+            tx,
+            measures::MONTHLY_OF_HEAD.as_str(),
+            Period { from: period.year_before().from, ..period },
+        )?;
+        self.add_measures(tx, measures::MONTHLY_OF_LATE_RECORDS.as_str(), Period::of_running_year(self.today))?;
+        self.add_year_ago(tx)?;
+        self.add_delays(tx)
+    }
+
+    fn add_everything(&mut self, tx: &mut Tx<'_>, period: Period) -> Result<()> {
+        self.add_measures(tx, measures::MONTHLY_OF_EXPORT.as_str(), period)?;
+        self.add_duties(tx)?;
+        self.add_delays(tx)?;
+
+        let scope = match self.level {
+            PlaceLevel::County => PlaceListScope::County,
+            PlaceLevel::Township => PlaceListScope::Township(self.within),
+            _ => PlaceListScope::Village(self.within),
+        };
+        self.put_matter_counts(self.within, &matter_counts::count_by_state(tx, scope)?);
+
+        let townships = match self.level {
+            PlaceLevel::County => self.put_matter_counts_below(tx, self.within)?,
+            PlaceLevel::Township => vec![self.within],
+            _ => Vec::new(),
+        };
+        townships.into_iter().try_for_each(|township| self.put_matter_counts_below(tx, township).map(drop))
     }
 
     fn add_delays(&mut self, tx: &mut Tx<'_>) -> Result<()> {
@@ -150,6 +229,10 @@ impl Tally {
     fn add_duties(&mut self, tx: &mut Tx<'_>) -> Result<()> {
         for owed in wait::count_pending_staff_tasks(tx, self.today)? {
             let area = [owed.village, owed.township];
+            if self.level != PlaceLevel::County && !area.contains(&Some(self.within)) {
+                continue;
+            }
+
             if owed.unsorted {
                 self.add_today(area, Measure::PrivateDuties.stored_name(), owed.all);
             } else {
@@ -205,18 +288,8 @@ fn load_mark(tx: &mut Tx<'_>, root: PlaceId, today: Day) -> Result<CountedMark> 
 /// Computes all totals of a county.
 fn compute_totals(tx: &mut Tx<'_>, root: PlaceId, today: Day) -> Result<TotalsByPlace> {
     let mut tally = Tally { within: root, level: PlaceLevel::County, today, totals: TotalsByPlace::new() };
-    tally.add_measures(
-        tx,
-        measures::MONTHLY_OF_EXPORT.as_str(),
-        Period { from: first_recomputed_day(today), until: today },
-    )?;
-    tally.add_duties(tx)?;
-    tally.add_delays(tx)?;
-
-    tally.put_matter_counts(root, &matter_counts::count_by_state(tx, PlaceListScope::County)?);
-    for township in tally.put_matter_counts_below(tx, root)? {
-        tally.put_matter_counts_below(tx, township)?;
-    }
+    tally.add_everything(tx, Period { from: first_recomputed_day(today), until: today })?;
+    tally.add_year_ago(tx)?;
     Ok(tally.totals)
 }
 
@@ -259,9 +332,7 @@ fn list_changed_rows(tx: &mut Tx<'_>, today: Day) -> Result<Vec<OverviewRow>> {
         sql!("SELECT place_id, month, what, n FROM overview WHERE county_id = $1 AND month >= $2 LIMIT 2000000"),
         args![format_month_key(first_recomputed_day(today))],
     )?;
-    let counts_events =
-        |name: &str| EXPORTED_MEASURES.iter().any(|(measure, own)| *own == name && !measure.is_month_end_snapshot());
-    for row in stored.into_iter().filter(|row| row.month == running_month || counts_events(&row.name)) {
+    for row in stored.into_iter().filter(|row| row.month == running_month || is_recounted(&row.name)) {
         let key = (row.place, row.month, row.name);
         if *totals.entry(key.clone()).or_insert(0) == row.n {
             totals.remove(&key);
@@ -317,23 +388,19 @@ fn group_by_place(rows: Vec<OverviewRow>) -> TotalsByPlace {
     all
 }
 
-/// Loads the stored totals of a place and its children. With `deep`, a county's villages are included as well.
-pub fn load_totals_by_place(tx: &mut Tx<'_>, own: PlaceId, deep: bool, period: Period) -> Result<TotalsByPlace> {
-    // CROSS JOIN makes SQLite begin with the places. Otherwise it reads the sums of every place and year.
-    let rows = tx.fetch_whole(
-        sql!(
-            "SELECT o.place_id, o.month, o.what, o.n FROM place p CROSS JOIN overview o
-             WHERE p.county_id = $1 AND (p.id = $2 OR p.parent_id = $2 OR ($3 AND (p.township_id = $2 OR p.root_id = $2)))
-                 AND o.county_id = $1 AND o.place_id = p.id AND o.month >= $4 AND o.month <= $5 LIMIT 1000000"
-        ),
-        args![own, deep, format_month_key(period.from), format_month_key(period.until)],
-    )?;
-    Ok(group_by_place(rows))
+/// The figures that a page needs. Nothing else is counted for it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FigureSet {
+    /// For the place alone: `HEAD_MEASURES` and the confirmed results, the same for the year before, and today's delays.
+    Board,
+    /// `TABLE_MEASURES`, for the place and its children.
+    Table,
+    /// `EXPORTED_MEASURES`, for the place and all townships and villages in it.
+    Export,
 }
 
-/// What a board or its table by place shows.
 #[derive(Clone, Copy, Debug)]
-pub struct BoardQuery {
+pub struct TotalsQuery {
     pub root: PlaceId,
     pub place: PlaceId,
     pub level: PlaceLevel,
@@ -342,59 +409,67 @@ pub struct BoardQuery {
     pub today: Day,
 }
 
-impl BoardQuery {
-    fn start_tally(self) -> Tally {
-        Tally { within: self.place, level: self.level, today: self.today, totals: TotalsByPlace::new() }
-    }
-
-    fn is_current(self, mark: &CountedMark) -> bool {
-        mark.day_of_month == Some(self.today.day().into()) && mark.entries_then.unwrap_or(0) == mark.entries_now
-    }
+fn load_stored_board(tx: &mut Tx<'_>, query: TotalsQuery) -> Result<TotalsByPlace> {
+    let [first, second, third, fourth] = HEAD_MEASURES.map(Measure::stored_name);
+    let rows = tx.fetch_whole(
+        sql!(
+            "SELECT place_id, month, what, n FROM overview WHERE county_id = $1 AND place_id = $2 AND month >= $3
+                 AND (month = $4 OR what IN ($5, $6, $7, $8, $9, $10)) LIMIT 10000"
+        ),
+        args![
+            query.place,
+            format_month_key(query.period.year_before().from),
+            format_month_key(query.today),
+            first,
+            second,
+            third,
+            fourth,
+            Measure::PrivateNeeds.stored_name(),
+            Measure::ConfirmedResults.stored_name()
+        ],
+    )?;
+    Ok(group_by_place(rows))
 }
 
-/// Loads the exact totals of `HEAD_MEASURES` in the period and today's delays. The year before may lag, since it opens no list.
-pub fn load_board_totals(tx: &mut Tx<'_>, query: BoardQuery) -> Result<MonthlyTotals> {
-    let BoardQuery { place, period, today, .. } = query;
-    let compared_from = period.year_before().from;
-    let mark = load_mark(tx, query.root, today)?;
+fn load_stored_places(tx: &mut Tx<'_>, query: TotalsQuery, set: FigureSet) -> Result<TotalsByPlace> {
+    // CROSS JOIN makes SQLite begin with the places. Otherwise it reads the sums of every place and year.
+    let rows = tx.fetch_whole(
+        sql!(
+            "SELECT o.place_id, o.month, o.what, o.n FROM place p CROSS JOIN overview o
+             WHERE p.county_id = $1 AND (p.id = $2 OR p.parent_id = $2 OR ($3 AND (p.township_id = $2 OR p.root_id = $2)))
+                 AND o.county_id = $1 AND o.place_id = p.id AND o.month >= $4 AND o.month <= $5 LIMIT 1000000"
+        ),
+        args![query.place, set == FigureSet::Export, format_month_key(query.period.from), format_month_key(query.period.until)],
+    )?;
+    Ok(group_by_place(rows))
+}
 
-    let mut totals = MonthlyTotals::default();
-    let is_stored = mark.day_of_month.is_some() && compared_from >= first_recomputed_day(today);
-    if is_stored {
-        let [first, second, third, fourth] = HEAD_MEASURES.map(Measure::stored_name);
-        let rows = tx.fetch_whole(
-            sql!(
-                "SELECT place_id, month, what, n FROM overview WHERE county_id = $1 AND place_id = $2 AND month >= $3
-                     AND (month = $4 OR what IN ($5, $6, $7, $8)) LIMIT 10000"
-            ),
-            args![place, format_month_key(compared_from), format_month_key(today), first, second, third, fourth],
-        )?;
-        totals = group_by_place(rows).remove(&place).unwrap_or_default();
-        if query.is_current(&mark) {
-            return Ok(totals);
+/// Loads exact totals: the stored ones while they are current, and otherwise it counts.
+pub fn load_totals(tx: &mut Tx<'_>, query: TotalsQuery, set: FigureSet) -> Result<TotalsByPlace> {
+    let TotalsQuery { place, level, period, today, .. } = query;
+    let mark = load_mark(tx, query.root, today)?;
+    let is_current =
+        mark.day_of_month == Some(today.day().into()) && mark.entries_then.unwrap_or(0) == mark.entries_now;
+    let first_day = if set == FigureSet::Board { period.year_before().from } else { period.from };
+
+    if is_current && first_day >= first_recomputed_day(today) {
+        return if set == FigureSet::Board { load_stored_board(tx, query) } else { load_stored_places(tx, query, set) };
+    }
+
+    let mut tally = Tally { within: place, level, today, totals: TotalsByPlace::new() };
+    match set {
+        FigureSet::Board => tally.add_board(tx, period)?,
+        FigureSet::Table => tally.add_measures(tx, measures::MONTHLY_OF_TABLE.as_str(), period)?,
+        FigureSet::Export => {
+            // How things stood at the end of a past month cannot be counted again.
+            tally.totals = load_stored_places(tx, query, set)?;
+            let running_month = format_month_key(today);
+            for totals in tally.totals.values_mut() {
+                totals.0.retain(|(month, name), _| *month != running_month && !is_recounted(name));
+            }
+            tally.add_everything(tx, period)?;
         }
     }
-
-    let from = if is_stored { period.from } else { compared_from };
-    let mut tally = query.start_tally();
-    tally.add_measures(tx, measures::MONTHLY_OF_HEAD.as_str(), Period { from, until: period.until })?;
-    tally.add_delays(tx)?;
-
-    let first_counted_month = format_month_key(from);
-    totals.0.retain(|(month, _), _| *month < first_counted_month);
-    totals.0.extend(tally.totals.remove(&place).unwrap_or_default().0);
-    Ok(totals)
-}
-
-/// Loads the exact totals of `TABLE_MEASURES` in the period, for the place and its children.
-pub fn load_table_totals(tx: &mut Tx<'_>, query: BoardQuery) -> Result<TotalsByPlace> {
-    let mark = load_mark(tx, query.root, query.today)?;
-    if query.is_current(&mark) && query.period.from >= first_recomputed_day(query.today) {
-        return load_totals_by_place(tx, query.place, false, query.period);
-    }
-
-    let mut tally = query.start_tally();
-    tally.add_measures(tx, measures::MONTHLY_OF_TABLE.as_str(), query.period)?;
     Ok(tally.totals)
 }
 

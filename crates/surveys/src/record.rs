@@ -72,6 +72,11 @@ impl Survey {
                     .with_last_shown_day(self.until),
             ],
             SurveyTemplate::Satisfaction => vec![invite(PendingTaskKind::SurveyAnswer, self.until)],
+            SurveyTemplate::Field if !self.details.chosen_villages.is_empty() => {
+                let invite_at =
+                    |&place| PendingTask { place, ..invite(PendingTaskKind::QuestionnaireAnswer, self.until) };
+                self.details.chosen_villages.iter().map(invite_at).collect()
+            }
             SurveyTemplate::Field => vec![invite(PendingTaskKind::QuestionnaireAnswer, self.until)],
             SurveyTemplate::Works => vec![invite(PendingTaskKind::PanelScore, self.until)],
             _ => Vec::new(),

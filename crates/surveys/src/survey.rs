@@ -140,6 +140,9 @@ pub struct SurveyDetails {
     pub is_roll_released: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub staff_entries: Option<StaffEntries>,
+    /// The only villages that are asked. Empty if the whole place is.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub chosen_villages: Vec<PlaceId>,
     /// The places whose offices are invited to collect, or to enter a selection.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub villages: Vec<PlaceId>,

@@ -108,7 +108,7 @@ impl From<usize> for Origin {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PublishedSums {
     pub input: SurveyInput,
-    /// The codes of the planned areas in each published one.
+    /// For each published area, the codes of the planned ones from which its sheets came.
     pub areas: Vec<Vec<String>>,
     /// Not asked, blank and invalid, by the position of each question that is shown in full.
     pub unanswered: BTreeMap<usize, [u32; 3]>,
@@ -354,8 +354,15 @@ impl Survey {
         }
         let asked = if self.is_sample() { Coverage::Sample } else { Coverage::All };
         let input = SurveyInput { asked, areas: areas.into_iter().map(|(area, _)| area).collect(), questions };
-        let (input, areas) = shares::join_small_areas(&input).map_err(|_| SurveyRefusal::ImpossibleSums)?;
-        Ok(Some(PublishedSums { input, areas, unanswered, fieldwork: whole.fieldwork }))
+        let (mut joined, mut areas) = shares::join_small_areas(&input).map_err(|_| SurveyRefusal::ImpossibleSums)?;
+
+        let has_answered =
+            |code: &String| input.areas.iter().any(|planned| planned.area == *code && planned.sheets > 0);
+        for (published, codes) in joined.areas.iter_mut().zip(&mut areas) {
+            codes.retain(has_answered);
+            published.area = codes.first().unwrap_or(&published.area).clone();
+        }
+        Ok(Some(PublishedSums { input: joined, areas, unanswered, fieldwork: whole.fieldwork }))
     }
 
     /// Counts a secret survey after its last day. The caller deletes the tally.

@@ -70,7 +70,7 @@ fn find_reason_for_stop<'a>(built: &'a BuildStageRecords, promises: &'a [Promise
         promises.iter().rfind(|promise| promise.state == PromiseState::GivenUp && !promise.source.is_errand());
     let job = given_up.and_then(|promise| built.jobs.iter().find(|job| promise.source.id() == Some(job.id.uuid())));
 
-    job.map_or_else(|| given_up?.note.as_deref(), |job| job.note.as_deref())
+    job.map_or_else(|| given_up?.note.as_deref(), |job| job.note.as_deref()).or(built.reason_for_no_work.as_deref())
 }
 
 fn describe_project(project: &Project, deadline: Day, built: &BuildStageRecords, w: &Locale, today: Day) -> String {

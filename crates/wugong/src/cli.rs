@@ -252,9 +252,9 @@ pub struct Demo {
 /// How large a demo is.
 #[derive(clap::ValueEnum, Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum DemoSize {
-    /// 8,000 residents and about 350 matters, made in seconds
+    /// 8,000 residents and about 400 matters, made in seconds
     Small,
-    /// 20,000 residents and about 350 matters
+    /// 20,000 residents and about 400 matters
     #[default]
     Usual,
     /// 370,000 residents and 20,000 matters, as in a whole county; takes minutes and some gigabytes

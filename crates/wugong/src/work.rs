@@ -482,7 +482,8 @@ impl Worker {
             app::share::honour::expire_honours,
         ];
         let (mut done, mut failed) = (0, app::nightly_counts::run_nightly_counts(&self.0, county).map_err(to_anyhow));
-        let more: [Sweep; 6] = [
+        let more: [Sweep; 7] = [
+            app::manage::keeper::name_new_keepers,
             app::intake::deadline::set_missing_deadlines,
             app::build::resource::erase_expired_offerers,
             app::lifecycle::matter::followers::queue_progress_messages,

@@ -24,6 +24,8 @@ export interface Letter {
   state: "waiting" | "arrived" | "refused";
   /** Arrived: the path of its slip or answer. Refused: the server's sentence. */
   result: string;
+  /** Whether a page has said that it arrived. */
+  wasAnnounced?: boolean;
 }
 
 const DAY_MS = 86_400_000;

@@ -20,6 +20,10 @@ function announce(letters: Letter[], writer: string): void {
   banner.setAttribute("role", "status");
   banner.append(link((n + refused.length === 0 && arrived.length === 1 && arrived[0]?.result) || "/outbox", words.look));
   document.querySelector("main")?.prepend(banner);
+
+  // Only a visitor or a helper needs the letter to find its slip again.
+  const isInAccount = (letter: Letter): boolean => letter.writer !== "" && !letter.writer.includes("+");
+  for (const letter of arrived.filter(isInAccount)) settle({ ...letter, wasAnnounced: true }).catch(console.warn);
 }
 
 function button(text: string | undefined, press: () => unknown): HTMLButtonElement {

@@ -42,6 +42,7 @@ function again(): void {
 /** Whether this page ends a letter: it is the slip or answer, or it holds the refused form with all that was typed. */
 function ends(letter: Letter): boolean {
   if (letter.state === "arrived") {
+    if (letter.wasAnnounced && location.pathname !== "/outbox") return true;
     return isOld(letter, Date.now() - 30 * 86_400_000) || (isOwn(letter, writer) && isResultAt(letter, new URL(location.href)));
   }
 

@@ -2,12 +2,16 @@
 
 use crate::intake::need::allocate_public_number;
 use crate::{Error, OrRefuse, Result};
-use civic::id::{MatterId, ProjectId};
+use civic::evaluate::survey::SamplingFrame;
+use civic::id::{MatterId, PlaceId, ProjectId};
 use civic::lifecycle::matter::Matter;
+use civic::lifecycle::result::parse_household_count;
 use civic::manage::facility::{Facility, FacilityDetails, FacilityKind, FacilityOrigin, UpkeepMode, register_facility};
 use civic::people::place::find_village;
 use civic::record::AuditVerb;
+use civic::share::benefit::BeneficiaryCountsRefusal;
 use store::UnitOfWork;
+use store::evaluate::survey::count_eligible_respondents;
 use store::lifecycle::matter;
 use store::people::place;
 
@@ -23,9 +27,20 @@ pub struct JobResult {
     pub beneficiaries: Option<String>,
 }
 
+/// Refuses a line such as 5000户 in a village with fewer households. A village without a roll has no limit.
+pub fn check_beneficiaries_fit_roll(uow: &mut UnitOfWork<'_, '_>, at: PlaceId, line: &str) -> Result<()> {
+    let Some(households) = parse_household_count(line) else { return Ok(()) };
+    let village = find_village(&place::ancestors(uow.tx, at)?).map_or(at, |village| village.id);
+    let roll = count_eligible_respondents(uow.tx, village, SamplingFrame::Household, uow.today)?;
+
+    if roll > 0 && households > roll { Err(BeneficiaryCountsRefusal::AboveRoll { roll }).refuse() } else { Ok(()) }
+}
+
 impl JobResult {
     pub fn save(&self, uow: &mut UnitOfWork<'_, '_>, project: Option<ProjectId>) -> Result<()> {
         let mut matter = matter::get_following_merge(uow.tx, self.matter)?;
+        self.beneficiaries.iter().try_for_each(|line| check_beneficiaries_fit_roll(uow, matter.place, line))?;
+
         if self.name.is_some() || self.beneficiaries.is_some() {
             let beneficiaries = self.beneficiaries.clone().or(matter.beneficiaries.clone());
             matter =

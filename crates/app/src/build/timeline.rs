@@ -11,14 +11,17 @@ use civic::build::contribution::ContributionKind;
 use civic::build::final_account::{FinalAccount, FinalAccountState};
 use civic::build::project::{ChangeOrder, Project, ProjectState};
 use civic::decide::objection::{Objection, ObjectionTarget};
+use civic::decide::topic::TopicState;
 use civic::id::ProjectId;
 use civic::lifecycle::matter::Matter;
+use civic::lifecycle::status::Phase;
 use civic::public::Public;
 use civic::time::Day;
 use civic::token::StrEnum;
 use store::Tx;
 use store::build::contribution::{self, ProjectLedgerSum};
 use store::build::{acceptance, change_order, claim, final_account, milestone, project, works};
+use store::decide::topic;
 use store::lifecycle::matter_parts::{MatterParts, load_if};
 
 /// The build-stage data of a matter: its projects and their related records.
@@ -44,6 +47,14 @@ pub struct BuildStageRecords {
     pub accounts: Vec<FinalAccount>,
     /// An allocation is carried out by this instead of a project.
     pub distribution: Option<accounting::sharing::distribution::Distribution>,
+    /// Why the committee ended the discussion of a stopped matter.
+    pub reason_for_no_work: Option<String>,
+}
+
+fn find_reason_for_no_work(tx: &mut Tx<'_>, about: &Matter) -> store::Result<Option<String>> {
+    let topics = load_if(about.status.phase == Phase::Stopped, || topic::list_by_matter(tx, about.id))?;
+    let dropped = topics.into_iter().filter(|topic| topic.state == TopicState::Dropped);
+    Ok(dropped.max_by_key(|topic| topic.ended).and_then(|topic| topic.reason))
 }
 
 /// Loads only what the sentence about a matter's state needs.
@@ -52,6 +63,7 @@ pub fn load_build_stage_summary(tx: &mut Tx<'_>, about: &Matter) -> store::Resul
     let is_running = projects.iter().any(|one| matches!(one.state, ProjectState::Planned | ProjectState::Building));
     Ok(BuildStageRecords {
         distribution: find_distribution(tx, about)?,
+        reason_for_no_work: find_reason_for_no_work(tx, about)?,
         payments: load_if(is_running, || claim::list_matter_payments(tx, about.id))?,
         milestones: load_if(is_running, || milestone::list_by_matter(tx, about.id))?,
         projects,
@@ -65,7 +77,8 @@ pub fn load_build_stage_records(tx: &mut Tx<'_>, about: &Matter, has: MatterPart
     let projects = load_if(has.projects, || project::list_by_matter(tx, matter))?;
     let jobs = load_if(has.jobs, || store::build::doorstep::list_by_matter(tx, matter))?;
     if projects.is_empty() {
-        return Ok(BuildStageRecords { jobs, distribution, ..BuildStageRecords::default() });
+        let reason_for_no_work = find_reason_for_no_work(tx, about)?;
+        return Ok(BuildStageRecords { jobs, distribution, reason_for_no_work, ..BuildStageRecords::default() });
     }
     let (claims, mut money) = (claim::list_by_matter(tx, matter)?, Vec::new());
     for one in projects.iter().filter(|one| one.is_public()) {
@@ -84,6 +97,7 @@ pub fn load_build_stage_records(tx: &mut Tx<'_>, about: &Matter, has: MatterPart
         accounts: final_account::list_by_matter(tx, matter)?,
         distribution,
         projects,
+        reason_for_no_work: None,
     })
 }
 

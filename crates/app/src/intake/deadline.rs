@@ -33,8 +33,7 @@ pub fn set_missing_deadlines(app: &App, county: &County) -> Result<usize> {
     let mut done = 0;
     for (id, due) in deadlines {
         done += usize::from(app.try_periodic_job_step(county, move |uow| {
-            let need =
-                Some(uow.get(id)?).filter(|need| need.is_open() && need.due.is_none()).ok_or(store::Error::Clash)?;
+            let need = Some(uow.get(id)?).filter(Need::lacks_deadline).ok_or(store::Error::Clash)?;
             Ok(uow.update(&Need { due: Some(due.clone()), ..need }, AuditVerb::Change)?)
         })?);
     }

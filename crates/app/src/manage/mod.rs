@@ -1,3 +1,4 @@
-//! This module holds the timeline events of a matter's management (upkeep) stage.
+//! A matter's management (upkeep) stage.
 
+pub mod keeper;
 pub mod timeline;

@@ -68,6 +68,7 @@ fact-plan = Plan
 record-money = Money
 fact-inspected = Last inspected
 resource-running = Open
+resource-met = Matched
 picture-choose = Choose
 group-basics = Basics
 group-receipt = Receipt

@@ -21,6 +21,7 @@ benefit-put = Publish
 benefit-say = Published who benefits
 benefit-say-corrected = Corrected who benefits
 refusal-benefit-more-than-all = This is more than the whole.
+refusal-benefit-above-roll = No more households can benefit than the { $n } on the village roll.
 case-state-draft = draft
 case-state-published = published
 case-state-corrected = corrected later

@@ -68,6 +68,7 @@ fact-plan = 方案
 record-money = 资金
 fact-inspected = 上次巡查
 resource-running = 对接中
+resource-met = 已对接
 picture-choose = 选照片
 group-basics = 基本情况
 group-receipt = 票据

@@ -21,6 +21,7 @@ benefit-put = 公布
 benefit-say = 公布了哪些人家受益
 benefit-say-corrected = 更正了哪些人家受益
 refusal-benefit-more-than-all = 这个数比总数还多。
+refusal-benefit-above-roll = 受益户数不能多于全村户册上的{ $n }户。
 case-state-draft = 草稿
 case-state-published = 已经公布
 case-state-corrected = 后来更正了

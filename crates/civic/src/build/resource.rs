@@ -261,6 +261,11 @@ impl Resource {
         if today <= self.until { self.units - self.agreed } else { 0 }
     }
 
+    /// Whether it is a want that lacks nothing more.
+    pub fn is_met(&self) -> bool {
+        self.side == ResourceSide::Want && self.agreed >= self.units
+    }
+
     /// Which of the offer's places takes in a want at `path`; `None` if the two do not fit.
     pub fn find_preference(&self, want: &Self, path: &[PlaceId]) -> Option<usize> {
         self.places

@@ -70,6 +70,7 @@ impl FollowUpContext {
         let is_advice = need.outcome() == Some(NeedOutcome::Answered);
         let askable = !need.is_confidential()
             && !is_advice
+            && !living.status.phase.has_failed()
             && need.state != NeedState::Withdrawn
             && need.adoption != Some(AdoptionDecision::NotAdopted);
         let since = || {

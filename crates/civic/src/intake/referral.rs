@@ -322,7 +322,14 @@ impl Ticket {
     /// Escalates to the level `rung`, on the day for which `rules` apply. The responsible body still owes the answer.
     pub fn escalate(&self, id: ReferralId, rung: GovernmentLevel, rules: &RulesInForce<'_>) -> ReferralStep {
         let ruled = rules.escalation_period();
+        // After a second "not settled" the township owes the answer.
+        let from = match self.lowest_desk {
+            GovernmentLevel::Village => self.responsible_party(),
+            desk => HandlingParty::Desk(desk),
+        };
+
         ReferralStep {
+            from,
             rung,
             rung_until: Some(ruled.as_ref().map_or(rules.day(), |ruled| rules.period_end(rules.day(), ruled.value))),
             rule: ruled.map(|ruled| ruled.rule),

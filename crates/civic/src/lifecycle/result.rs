@@ -2,7 +2,8 @@
 //! `docs/reference/results.md` says where each fact comes from.
 
 use super::matter::{DecisionStageState, Matter};
-use super::status::StatusFacts;
+use super::status::{CaveatWord, MatterStatus, StatusFacts};
+use crate::build::doorstep::HouseholdWorksState;
 use crate::build::project::{Project, ProjectState};
 use crate::build::workday::Workdays;
 use crate::decide::promise::source::PromiseSource;
@@ -50,6 +51,22 @@ impl StatusFacts {
         let is_untouched = work.is_empty() && !self.projects.iter().any(Project::is_public);
         let day = if is_untouched { self.find_day_of_refusal(matter) } else { self.find_day_of_failure(&work) };
         day.map(|on| Ending { outcome: Outcome::Failed, on, is_refusal: is_untouched })
+    }
+
+    /// Whether somebody besides the doers said that the work is done, and nobody disputes it.
+    pub fn is_confirmed(&self, matter: &Matter, ending: Ending, status: MatterStatus) -> bool {
+        // Praise for an earlier job says nothing about a later one.
+        let is_last = |ended: Option<Day>| ended >= Some(ending.on);
+        let mut work = self.promises.iter().filter(|promise| promise.is_work_of(matter, &self.needs));
+
+        let by_resident = work.any(|promise| promise.state == PromiseState::Confirmed && is_last(promise.ended));
+        let by_supervision =
+            self.jobs.iter().any(|job| job.state == HouseholdWorksState::Checked && is_last(job.ended_on));
+        // Only works behind gates need an acceptance, which supervision or an office above confirms.
+        let by_acceptance = !matter.is_small && self.list_projects_in(ProjectState::Accepted).next().is_some();
+        let is_disputed = status.caveat.is_some_and(|caveat| caveat.word() == CaveatWord::Disputed);
+
+        ending.outcome == Outcome::Done && !is_disputed && (by_resident || by_supervision || by_acceptance)
     }
 
     fn list_projects_in(&self, state: ProjectState) -> impl Iterator<Item = &Project> {

@@ -13,6 +13,7 @@ use crate::evaluate::rectification::{Rectification, RectificationState};
 use crate::intake::need::{AdoptionDecision, Need, NeedEntryPoint, NeedOutcome, NeedState};
 use crate::stage::{Stage, StageState, StageStates};
 use crate::str_enum;
+use crate::token::StrEnum;
 
 str_enum! {
     /// The six words that pages, files and the API print.
@@ -100,6 +101,16 @@ pub struct MatterStatus {
 }
 
 impl MatterStatus {
+    /// Reads the tokens of phase, caveat and stage, with a comma between them.
+    pub fn parse(tokens: &str) -> Option<Self> {
+        let mut tokens = tokens.split(',');
+        Some(Self {
+            phase: Phase::parse(tokens.next()?)?,
+            caveat: Caveat::parse(tokens.next()?),
+            stage: Stage::parse(tokens.next()?),
+        })
+    }
+
     pub fn find_stage_in_hand(self) -> Option<Stage> {
         self.stage.filter(|_| self.phase.word() == StatusWord::InProgress)
     }
@@ -238,7 +249,10 @@ impl StatusFacts {
 }
 
 fn came_back(need: &Need, ending: Option<Ending>) -> bool {
-    need.is_reopened() || ending.is_some_and(|ending| ending.on < need.raised)
+    // A day does not say what came first. A merged need that still waits has had no answer from that work.
+    let is_after =
+        |ending: Ending| ending.on < need.raised || (ending.on == need.raised && need.state == NeedState::Merged);
+    need.is_reopened() || ending.is_some_and(is_after)
 }
 
 fn was_held(meeting: &Meeting) -> bool {

@@ -149,8 +149,11 @@ impl AnnualReport {
 
     /// Every measure that it counted, zeros too.
     pub fn list_all_figures(&self) -> Vec<CountedFigure> {
+        // A report that counted needs keeps that figure even if it is zero.
+        let has_all = self.figures.iter().any(|counted| counted.figure == Measure::Needs);
         let counted = Measure::list_reported().filter(|measure| {
-            self.told.is_some()
+            has_all
+                || (self.told.is_some() && measure.is_in_third_layout())
                 || measure.is_in_first_layout()
                 || (self.paragraphs.is_some() && measure.is_in_second_layout())
         });

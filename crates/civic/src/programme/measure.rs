@@ -87,6 +87,10 @@ str_enum! {
         Results = "results",
         Failures = "failures",
         Spent = "spent",
+        /// Its records are the needs of public matters. `unlisted_part` adds the others.
+        Needs = "needs",
+        ConfirmedResults = "confirmed_results",
+        PrivateNeeds = "private_needs",
         /// This and the following say how things stand today. No report counts them.
         PublicMatters = "public_matters",
         OpenMatters = "open_matters",
@@ -102,7 +106,6 @@ str_enum! {
         PrivateDuties = "private_duties",
         LatePrivateDuties = "late_private_duties",
         WaitingClaims = "waiting_claims",
-        OverduePromises = "overdue_promises",
         OverdueAnswers = "overdue_answers",
         OverdueSteps = "overdue_steps",
         StandingFacilities = "standing_facilities",
@@ -125,6 +128,7 @@ impl AnnualReportSection {
                 &[M::Activities],
             ],
             Self::Decide => &[
+                &[M::Needs],
                 &[M::Matters, M::MattersAnswered, M::MattersDecided, M::MattersDone],
                 &[M::SurveySheets, M::SurveyThemes],
                 &[M::Talks],
@@ -133,7 +137,7 @@ impl AnnualReportSection {
                 &[M::Resolutions, M::DecideHouseholds],
             ],
             Self::Build => &[
-                &[M::Results, M::Spent],
+                &[M::Results, M::ConfirmedResults, M::Spent],
                 &[M::Projects, M::ProjectsAccepted],
                 &[M::GivenMoney, M::GivenLabour, M::GivenThings],
                 &[M::LeviedMoney, M::LeviedLabour],
@@ -196,12 +200,45 @@ impl Measure {
 
     /// The measures that a report counts.
     pub fn list_reported() -> impl Iterator<Item = Self> {
-        Self::ALL.iter().copied().filter(|measure| !measure.is_state_of_today())
+        Self::ALL.iter().copied().filter(|measure| *measure < Self::PrivateNeeds)
     }
 
     /// Whether it counts needs that are not public. Such a figure follows the rule for small numbers.
     pub const fn is_private(self) -> bool {
-        matches!(self, Self::UnsortedNeeds | Self::PrivateDuties | Self::LatePrivateDuties)
+        matches!(self, Self::UnsortedNeeds | Self::PrivateNeeds | Self::PrivateDuties | Self::LatePrivateDuties)
+    }
+
+    /// The private records that count in its figure, and stand in no list.
+    pub const fn unlisted_part(self) -> Option<Self> {
+        match self {
+            Self::Needs => Some(Self::PrivateNeeds),
+            _ => None,
+        }
+    }
+
+    /// Whether each row of its list stands for a matter.
+    pub const fn lists_matters(self) -> bool {
+        matches!(
+            self,
+            Self::Needs
+                | Self::Matters
+                | Self::MattersAnswered
+                | Self::MattersDecided
+                | Self::MattersDone
+                | Self::Results
+                | Self::ConfirmedResults
+                | Self::Failures
+                | Self::Spent
+                | Self::GivenMoney
+                | Self::GivenLabour
+                | Self::GivenThings
+                | Self::LeviedMoney
+                | Self::LeviedLabour
+                | Self::Awards
+                | Self::Jobs
+                | Self::Waivers
+                | Self::UnansweredNeeds
+        )
     }
 
     /// The measure of the open matters that count in a stage.
@@ -225,6 +262,7 @@ impl Measure {
             Self::ActiveBranches => Some(Self::Branches),
             Self::CoverageMet => Some(Self::CoverageNeeded),
             Self::MattersAnswered | Self::MattersDecided | Self::MattersDone => Some(Self::Matters),
+            Self::ConfirmedResults => Some(Self::Results),
             Self::ProposalsAdopted => Some(Self::Proposals),
             Self::FaultsMended => Some(Self::Faults),
             Self::SatisfactionAnswers => Some(Self::SatisfactionAsked),
@@ -277,6 +315,11 @@ impl Measure {
     /// Whether reports from before schema 0486 counted it.
     pub fn is_in_second_layout(self) -> bool {
         self <= Self::UnmendedFaults
+    }
+
+    /// Whether reports from before schema 0496 counted it.
+    pub fn is_in_third_layout(self) -> bool {
+        self <= Self::Spent
     }
 }
 

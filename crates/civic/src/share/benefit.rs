@@ -59,6 +59,8 @@ refusals! {
     pub enum BeneficiaryCountsRefusal {
         /// A subgroup's count exceeds its total.
         MoreThanAll { field: &'static str } => Invalid("refusal-benefit-more-than-all").field(*field),
+        /// A report of finished work names more households than the village has.
+        AboveRoll { roll: i64 } => Invalid("refusal-benefit-above-roll").field("beneficiaries").values(n = *roll),
     } wraps {
         /// A text field failed validation.
         Text(TextFieldError),

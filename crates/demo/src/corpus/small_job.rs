@@ -151,6 +151,8 @@ pub(crate) const SMALL_JOBS: [SmallJob; 26] = [
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum JobEnding {
+    /// The work is promised or arranged, and not yet done.
+    InHand,
     /// No resident said anything about it.
     Done,
     Confirmed,

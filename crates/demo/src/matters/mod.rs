@@ -4,6 +4,7 @@
 pub(super) mod past;
 
 use super::base_data::SHOWCASE_VILLAGE_ABBREVIATION as SHOWN_VILLAGE;
+use super::build::ProjectProgress;
 use super::corpus::narrative::{MatterNarrative, VillageObjectWithProblem, list_problems_for_terrain};
 use super::corpus::place::TOWNSHIPS;
 use super::corpus::story::{DemoStory, VillageTerrain};
@@ -13,6 +14,7 @@ use super::matter_run::{DiscussionPointsSettled, MatterSimulation, NeedSubmissio
 use super::sheet::StoredMedia;
 use super::size::DemoCountySize;
 use super::tour::{self, DemoTour};
+use super::works::ProjectOutcome;
 use super::world::{CountyModel, Hamlet, Village};
 use super::write_queue::WriteQueue;
 use super::{after_school, build};
@@ -128,6 +130,8 @@ enum MatterScenario {
     Closed(DecisionBody),
     /// The committee opened the matter itself, and its public notice period is over.
     Own(DecisionBody),
+    /// The decided works have come this far.
+    Works(DecisionBody, ProjectProgress),
     /// The showcase matter about a flooded lane, generated in `tour.rs`.
     Tour,
 }
@@ -223,6 +227,7 @@ impl MatterScenario {
                 (days_from_need_to_meeting(body) + 19, 92 - days_from_need_to_meeting(body) - 19)
             }
             Self::Closed(body) => (days_from_need_to_meeting(body) + 26, 92 - days_from_need_to_meeting(body) - 26),
+            Self::Works(..) => (80, 12),
             Self::Tour => (tour::TOUR_MATTER_STARTED_DAYS_AGO, 0),
         }
     }
@@ -355,26 +360,30 @@ const URBAN_COMMUNITY_SCENARIOS: &[MatterScenario] = &[
     MatterScenario::Raised,
 ];
 
-/// Scenarios cycled over the rest of the county, so that no page is empty.
+const fn works(progress: ProjectProgress) -> MatterScenario {
+    MatterScenario::Works(VILLAGER_GROUP_MEETING, progress)
+}
+
+/// Scenarios cycled over the rest of the county, so that no page is empty and every stage has work in hand.
 const REMAINING_VILLAGE_SCENARIOS: &[MatterScenario] = &[
     MatterScenario::Disclosed(VILLAGER_GROUP_MEETING),
-    MatterScenario::Topic,
+    works(ProjectProgress::Ended(ProjectOutcome::Surveyed)),
     MatterScenario::Done,
-    MatterScenario::Posted(VILLAGER_GROUP_MEETING, 8),
+    works(ProjectProgress::Ended(ProjectOutcome::Claimed)),
     MatterScenario::Talked(InformalMeetingFormat::Yard),
     MatterScenario::Closed(VILLAGER_GROUP_MEETING),
-    MatterScenario::Answered,
+    works(ProjectProgress::Ended(ProjectOutcome::Paid)),
     MatterScenario::Called(VILLAGER_GROUP_MEETING, 2),
     MatterScenario::Disclosed(VILLAGER_GROUP_MEETING),
-    MatterScenario::Sorted,
-    MatterScenario::Certified(VILLAGER_GROUP_MEETING),
+    works(ProjectProgress::Building),
+    works(ProjectProgress::Ended(ProjectOutcome::Claimed)),
     MatterScenario::Refused,
-    MatterScenario::VotedDown,
+    works(ProjectProgress::Ended(ProjectOutcome::Surveyed)),
     MatterScenario::HandedOn,
     MatterScenario::Topic,
     MatterScenario::Raised,
-    MatterScenario::Sorted,
-    MatterScenario::TalkAhead(1),
+    works(ProjectProgress::Planned),
+    MatterScenario::Done,
     MatterScenario::RaisedLate,
 ];
 
@@ -583,6 +592,7 @@ impl MatterGenerator {
             // With many matters, only some use hand-written stories, so that no village has them all.
             let story = match way {
                 MatterScenario::Tour => Some(find_tour_story()?),
+                MatterScenario::Works(..) => None,
                 _ if ways.len() <= HANDWRITTEN_MATTERS_MAX || book.draw.is_true_with_percent_chance(10) => own.next(),
                 _ => None,
             };
@@ -591,11 +601,17 @@ impl MatterGenerator {
                     *self.told_in.entry(story.slug).or_default() += 1;
                     MatterNarrative::from_story(story, &mut book.draw)?
                 }
-                None => {
+                None => loop {
                     let cause = causes.next().context("something that can be the matter")?;
                     let at = (hamlet.place.name.as_str(), hamlet.homes.len());
-                    MatterNarrative::from_object_problem(cause, at, world.when.days_ago(began).month(), &mut book.draw)?
-                }
+                    let month = world.when.days_ago(began).month();
+                    let narrative = MatterNarrative::from_object_problem(cause, at, month, &mut book.draw)?;
+
+                    let yuan = narrative.options.first().map_or(0, |chosen| chosen.yuan);
+                    if yuan >= build::PROJECT_COST_YUAN_MIN || !matches!(way, MatterScenario::Works(..)) {
+                        break narrative;
+                    }
+                },
             };
             planned.push((began, way, telling, hamlet));
         }
@@ -638,6 +654,7 @@ fn adapt_scenario_to_urban_community(way: MatterScenario, village: &Village) -> 
         MatterScenario::Disclosed(body) => MatterScenario::Disclosed(here(body)),
         MatterScenario::Closed(body) => MatterScenario::Closed(here(body)),
         MatterScenario::Own(body) => MatterScenario::Own(here(body)),
+        MatterScenario::Works(body, progress) => MatterScenario::Works(here(body), progress),
         MatterScenario::Talked(_) => MatterScenario::Talked(InformalMeetingFormat::TalkHall),
         MatterScenario::Objected(days, _) | MatterScenario::Corrected(days, _) => MatterScenario::Posted(all, days),
         MatterScenario::GoingOn
@@ -1000,6 +1017,11 @@ impl<'w> ScenarioRunner<'w, '_> {
                 )?;
                 let (mut course, resolution) = self.hold_meeting_and_disclose_result(course, body)?;
                 build::generate_project(self.book, &mut course, &resolution)?;
+            }
+            MatterScenario::Works(body, progress) => {
+                let (mut course, resolution) = self.run_until_resolution_disclosed(body)?;
+                let yuan = self.story.options.first().map_or(0, |chosen| chosen.yuan);
+                build::generate_project_up_to_state(self.book, &mut course, &resolution, (progress, yuan))?;
             }
             // The showcase "flooded lane" matter is generated separately, in `tour.rs`.
             MatterScenario::Tour => {}

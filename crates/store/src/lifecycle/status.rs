@@ -47,7 +47,10 @@ impl FromRow for StatusRow {
 
 /// The statuses of these needs by their own matters' ids, also of private and merged ones.
 pub fn load_by_needs(tx: &mut Tx<'_>, needs: &[Need]) -> Result<BTreeMap<MatterId, MatterStatus>> {
-    let ids: Vec<MatterId> = needs.iter().map(|need| need.matter).collect();
+    load_by_ids(tx, &needs.iter().map(|need| need.matter).collect::<Vec<_>>())
+}
+
+pub fn load_by_ids(tx: &mut Tx<'_>, ids: &[MatterId]) -> Result<BTreeMap<MatterId, MatterStatus>> {
     let mut statuses = BTreeMap::new();
 
     for chunk in ids.chunks(24) {
@@ -70,6 +73,7 @@ struct DerivedColumns {
     outcome: Option<Outcome>,
     ended_on: Option<Day>,
     cost: Option<Fen>,
+    is_confirmed: bool,
 }
 
 struct StoredMatter {
@@ -87,6 +91,7 @@ impl FromRow for StoredMatter {
             outcome: row.get_enum_or_none()?,
             ended_on: row.get()?,
             cost: row.get()?,
+            is_confirmed: row.get()?,
         };
         Ok(Self { matter, columns })
     }
@@ -96,7 +101,7 @@ fn find_stored(tx: &mut Tx<'_>, id: MatterId) -> Result<Option<StoredMatter>> {
     tx.fetch_optional(
         sql!(
             Matter,
-            "SELECT {m}, m.outcome, m.ended_on, m.cost_fen FROM matter m WHERE m.county_id = $1 AND m.id = $2"
+            "SELECT {m}, m.outcome, m.ended_on, m.cost_fen, m.is_confirmed FROM matter m WHERE m.county_id = $1 AND m.id = $2"
         ),
         args![id],
     )
@@ -138,7 +143,8 @@ fn derive_columns(tx: &mut Tx<'_>, matter: &Matter) -> Result<DerivedColumns> {
     let bills = crate::cash::bill::list_by_works(tx, &facts.jobs, &facts.projects)?;
     let cost = sum_spent(&accounts, &facts.jobs, &bills);
 
-    Ok(DerivedColumns { status, outcome: Some(ending.outcome), ended_on: Some(ending.on), cost })
+    let is_confirmed = facts.is_confirmed(matter, ending, status);
+    Ok(DerivedColumns { status, outcome: Some(ending.outcome), ended_on: Some(ending.on), cost, is_confirmed })
 }
 
 /// Returns the matter that this one was merged into.
@@ -149,10 +155,10 @@ pub(super) fn store_columns(tx: &mut Tx<'_>, id: MatterId) -> Result<Option<Matt
         return Ok(matter.merged_into);
     }
 
-    let DerivedColumns { status, outcome, ended_on, cost } = derived;
+    let DerivedColumns { status, outcome, ended_on, cost, is_confirmed } = derived;
     tx.execute_one(
         sql!(
-            "UPDATE matter SET phase = $3, caveat = $4, open_stage = $5, outcome = $6, ended_on = $7, cost_fen = $8
+            "UPDATE matter SET phase = $3, caveat = $4, open_stage = $5, outcome = $6, ended_on = $7, cost_fen = $8, is_confirmed = $9
              WHERE county_id = $1 AND id = $2"
         ),
         args![
@@ -162,7 +168,8 @@ pub(super) fn store_columns(tx: &mut Tx<'_>, id: MatterId) -> Result<Option<Matt
             status.stage.map(StrEnum::as_str),
             outcome.map(StrEnum::as_str),
             ended_on,
-            cost
+            cost,
+            is_confirmed
         ],
     )?;
 

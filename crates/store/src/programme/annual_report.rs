@@ -6,6 +6,8 @@ use crate::people::place::read_short_name;
 use crate::record::packed_facts::FactsRow;
 use crate::{FromRow, Result, RowReader, RowWithExtraColumn, Tx, UnitOfWork, args, sql};
 use civic::id::{AnnualReportId, OrganisationId, PlaceId};
+use civic::lifecycle::status::MatterStatus;
+use civic::overview::{FigureReader, Period};
 use civic::people::deed::DeedKind;
 use civic::programme::annual_report::{
     AnnualReport, CountedFigure, Measure, decode_figures, encode_figures, first_day_of_year,
@@ -104,6 +106,13 @@ pub struct FigureRecord {
     pub place_name: String,
     pub still_counts: bool,
     pub amount: i64,
+}
+
+impl FigureRecord {
+    /// The status of the matter that it stands for in this measure's list.
+    pub fn find_status(&self, measure: Measure) -> Option<MatterStatus> {
+        MatterStatus::parse(&self.detail).filter(|_| measure.lists_matters())
+    }
 }
 
 impl FromRow for FigureRecord {
@@ -256,6 +265,12 @@ fn count_unsorted_needs(tx: &mut Tx<'_>, of: &AnnualReport) -> Result<i64> {
     Ok(civic::small_counts::publishable_group_size(n).unwrap_or(1))
 }
 
+/// A report is public, so a small number of private needs is not even stored.
+fn count_unlisted(tx: &mut Tx<'_>, of: &AnnualReport, figure: Measure, period: Period) -> Result<i64> {
+    let Some(part) = figure.unlisted_part() else { return Ok(0) };
+    Ok(FigureReader::Public.count_shown(count_figure(tx, part, of.subject_id(), period.from, period.until)?))
+}
+
 /// Keeps the measure's records, and counts them.
 fn freeze_figure(tx: &mut Tx<'_>, of: &AnnualReport, figure: Measure, freeze: &'static str) -> Result<CountedFigure> {
     let from = figure.first_day(of.until);
@@ -266,15 +281,19 @@ fn freeze_figure(tx: &mut Tx<'_>, of: &AnnualReport, figure: Measure, freeze: &'
         _ => {}
     }
 
-    let n = tx.fetch_number(
+    let listed = tx.fetch_number(
         sql!("SELECT COALESCE(CAST(SUM(amount) AS BIGINT), 0) FROM annual_report_row WHERE county_id = $1 AND report_id = $2 AND figure = $3"),
         args![of.id, figure.as_str()],
     )?;
-    let year_before = of.until.plus_days(1).plus_years(-1).plus_days(-1);
+    let period = Period { from, until: of.until };
+    let n = listed + count_unlisted(tx, of, figure, period)?;
+
+    let earlier = period.year_before();
     // An organisation's parts in matters are noted for this period only.
     let rests_on_parts = of.organisation.is_some() && matches!(figure, Measure::Results | Measure::Spent);
     let before = if figure.is_comparable() && !rests_on_parts {
-        count_figure(tx, figure, of.subject_id(), from.plus_years(-1), year_before)?
+        count_figure(tx, figure, of.subject_id(), earlier.from, earlier.until)?
+            + count_unlisted(tx, of, figure, earlier)?
     } else {
         0
     };
@@ -316,6 +335,9 @@ fn count_figures(tx: &mut Tx<'_>, one: &AnnualReport) -> Result<Vec<CountedFigur
         });
     }
 
-    figures.retain(|counted| counted.n != 0 || counted.before != 0);
+    // The figure of needs marks the layout, and a result says how much of it is confirmed even if that is nothing.
+    let has_results = figures.iter().any(|counted| counted.figure == Measure::Results && counted.n > 0);
+    let is_kept = |measure| measure == Measure::Needs || (measure == Measure::ConfirmedResults && has_results);
+    figures.retain(|counted| counted.n != 0 || counted.before != 0 || is_kept(counted.figure));
     Ok(figures)
 }

@@ -3,7 +3,7 @@
 //! `r` is the record and `p` its place. `$2` is the place, organisation or matter, `$3` to `$4` the period,
 //! and `$5` the report or nil.
 
-use civic::overview::{EXPORTED_MEASURES, HEAD_MEASURES, TABLE_MEASURES};
+use civic::overview::{EXPORTED_MEASURES, HEAD_MEASURES, LATE_RECORD_MEASURES, TABLE_MEASURES};
 use civic::programme::annual_report::Measure;
 use civic::token::StrEnum;
 use std::collections::HashMap;
@@ -57,6 +57,20 @@ macro_rules! in_task {
     };
 }
 
+/// A matter's status, as `MatterStatus::parse` reads it.
+macro_rules! status_of {
+    ($matter:literal) => {
+        concat!(
+            $matter,
+            ".phase || ',' || COALESCE(",
+            $matter,
+            ".caveat, '') || ',' || COALESCE(",
+            $matter,
+            ".open_stage, '')"
+        )
+    };
+}
+
 /// `shows` gives the title and the id of the record's page, and `adds` what a record counts if not one.
 macro_rules! figure {
     (from $from:expr, at $place:literal, on $day:literal, shows $shows:literal $(number $number:literal)?,
@@ -90,13 +104,13 @@ macro_rules! sum_by_matter {
             concat!(" FROM ", $from, " JOIN matter m ON m.county_id = $1 AND m.id = r.matter_id JOIN place p ON p.county_id = $1 AND p.id = m.place_id"),
             within!(in_matter!("m.id"), concat!($condition, " AND ", $day, " BETWEEN $3 AND $4")), "m.id", $day, $amount,
             concat!(
-                "SELECT m.id, CAST(NULL AS TEXT), s.title, s.id, COALESCE(s.number, ''), '', p.name, CAST($3 AS TEXT) <= $4
+                "SELECT m.id, CAST(NULL AS TEXT), s.title, s.id, COALESCE(s.number, ''), ", status_of!("s"), ", p.name, CAST($3 AS TEXT) <= $4
              AND m.id <> $2, k.amount FROM ", kept!(),
                 " CROSS JOIN matter m JOIN matter s ON s.county_id = $1 AND s.id = COALESCE(m.merged_into, m.id)
                  JOIN place p ON p.county_id = $1 AND p.id = m.place_id WHERE m.county_id = $1 AND m.id = k.record_id ORDER BY m.id LIMIT $8"
             ),
             concat!(
-                "SELECT m.id, CAST(NULL AS TEXT), s.title, s.id, COALESCE(s.number, ''), '', ", village_name!(), ", TRUE, k.amount
+                "SELECT m.id, CAST(NULL AS TEXT), s.title, s.id, COALESCE(s.number, ''), ", status_of!("s"), ", ", village_name!(), ", TRUE, k.amount
                  FROM (SELECT m.id AS id, CAST(SUM(", $amount, ") AS BIGINT) AS amount FROM ", $from,
                 " JOIN matter m ON m.county_id = $1 AND m.id = r.matter_id JOIN place p ON p.county_id = $1 AND p.id = m.place_id
                      WHERE r.county_id = $1 AND ", within!(in_matter!("m.id"), concat!($condition, " AND ", $day, " BETWEEN $3 AND $4")), " GROUP BY m.id) k
@@ -219,15 +233,27 @@ macro_rules! matter_is {
 macro_rules! matters {
     ($condition:expr) => {
         figure!(from "matter r", at "r.place_id", on "r.created_on", shows "r.title, r.id" number "r.number",
-            tells concat!("CASE WHEN ", matter_is!(done), " THEN 'done' WHEN ", matter_is!(decided), " THEN 'decided' WHEN ", matter_is!(answered),
-                " THEN 'answered' ELSE 'open' END"),
+            tells status_of!("r"),
             if concat!("r.number IS NOT NULL AND r.merged_into IS NULL AND r.created_on BETWEEN $3 AND $4 AND ", $condition), own in_matter!("r.id"))
+    };
+}
+
+/// Complaints, disputes and withdrawn needs count nowhere. `m` is the need's matter after merges.
+macro_rules! needs {
+    (is_public $is_public:literal, own $own:expr) => {
+        figure!(from "need r JOIN matter o ON o.county_id = $1 AND o.id = r.matter_id
+                JOIN matter m ON m.county_id = $1 AND m.id = COALESCE(o.merged_into, o.id)",
+            at "r.place_id", on "r.raised_on", shows "m.title, m.id" number "m.number", tells status_of!("m"),
+            if concat!("r.raised_on BETWEEN $3 AND $4 AND r.desk = 'village' AND r.state <> 'withdrawn'
+                AND COALESCE(r.sorting, '') NOT IN ('mediation', 'legal_channel')
+                AND (m.number IS NOT NULL AND COALESCE(r.sorting, '') <> 'household') = ", $is_public), own $own)
     };
 }
 
 macro_rules! results {
     (adds $amount:literal, if $condition:literal) => {
-        figure!(from "matter r", at "r.place_id", on "r.ended_on", shows "COALESCE(r.result_name, r.title), r.id" number "r.number", adds $amount,
+        figure!(from "matter r", at "r.place_id", on "r.ended_on", shows "COALESCE(r.result_name, r.title), r.id" number "r.number",
+            tells status_of!("r"), adds $amount,
             if concat!($condition, " AND r.outcome IS NOT NULL AND r.ended_on BETWEEN $3 AND $4"),
             own concat!(in_matter!("r.id"), " OR r.id IN (SELECT record_id FROM annual_report_row
                 WHERE county_id = $1 AND report_id = $5 AND figure = 'part')"))
@@ -296,11 +322,14 @@ pub(crate) const fn find_statements(figure: Measure) -> Option<FigureStatements>
             on "r.ended_on", shows "r.goal, g.id", if "r.state = 'done' AND r.ended_on BETWEEN $3 AND $4",
             own in_task!())
         }
+        F::Needs => needs!(is_public "TRUE", own in_matter!("m.id")),
+        F::PrivateNeeds => needs!(is_public "FALSE", own "1 = 0"),
         F::Matters => matters!("TRUE"),
         F::MattersAnswered => matters!(matter_is!(answered)),
         F::MattersDecided => matters!(matter_is!(decided)),
         F::MattersDone => matters!(matter_is!(done)),
         F::Results => results!(adds "1", if "r.outcome = 'done'"),
+        F::ConfirmedResults => results!(adds "1", if "r.is_confirmed"),
         F::Failures => results!(adds "1", if "r.outcome = 'failed'"),
         F::Spent => results!(adds "r.cost_fen", if "r.outcome = 'done' AND r.cost_fen > 0"),
         F::Talks => figure!(from "meeting r", at "r.place_id",
@@ -411,7 +440,7 @@ pub(crate) const fn find_statements(figure: Measure) -> Option<FigureStatements>
         F::UnansweredNeeds => figure!(from "need r JOIN matter o ON o.county_id = $1 AND o.id = r.matter_id
             JOIN matter m ON m.county_id = $1
              AND m.id = COALESCE(o.merged_into, o.id)", at "m.place_id", on "r.raised_on", shows "m.title, m.id" number "m.number",
-            if "m.number IS NOT NULL AND r.desk = 'village' AND r.raised_on < $3 AND r.sorted_on <= $4
+            tells status_of!("m"), if "m.number IS NOT NULL AND r.desk = 'village' AND r.raised_on < $3 AND r.sorted_on <= $4
                 AND r.id IN (SELECT id FROM need WHERE county_id = $1 AND state IN ('sorted', 'merged')
                     UNION ALL SELECT id FROM need WHERE county_id = $1 AND answered_on > $4)", own in_matter!("m.id")),
         F::Cases => {
@@ -419,12 +448,18 @@ pub(crate) const fn find_statements(figure: Measure) -> Option<FigureStatements>
             on "r.published_on", shows "r.title, r.id", if "r.state = 'published' AND r.published_on BETWEEN $3 AND $4",
             own in_matter!("m.id"))
         }
-        F::LatePromises => figure!(from "promise r", at "r.place_id",
-            on "r.due_on", shows "r.what, r.id", if "(r.state <> 'void' OR (r.source = 'task' AND r.ended_on > $4))
-             AND r.due_on <= $4 AND COALESCE(r.ended_on, '9999') > $4
-             AND (r.due_on < $4 OR (SELECT counted_on FROM annual_report WHERE county_id = $1 AND id = $5) > $4)
-             AND NOT EXISTS (SELECT 1 FROM task t WHERE t.county_id = $1 AND t.id = r.source_id AND t.is_standing)",
-            own concat!(own!("r.organisation_id"), " OR r.source_id IN (SELECT id FROM task WHERE county_id = $1 AND ", own!("owner_id"), ")")),
+        // Two ranges of an index give those that are late today, and those that ended after the period.
+        // A task that runs as long as its programme is not late for ending with the period.
+        F::LatePromises => {
+            figure!(from "promise r", at "r.place_id", on "COALESCE(r.due_on, r.disputed_on)", shows "r.what, r.id",
+            if "r.id IN (SELECT id FROM promise WHERE county_id = $1 AND shelf IN ('open', 'private') AND shelf_on <= $4
+                    UNION ALL SELECT id FROM promise WHERE county_id = $1 AND shelf IN ('kept', 'dropped', 'private') AND shelf_on > $4)
+                AND (r.state <> 'void' OR (r.source = 'task' AND r.ended_on > $4)) AND COALESCE(r.ended_on, '9999') > $4
+                AND (r.due_on < $4 OR r.disputed_on <= $4
+                    OR (r.due_on = $4 AND (SELECT counted_on FROM annual_report WHERE county_id = $1 AND id = $5) > $4
+                        AND NOT EXISTS (SELECT 1 FROM task t WHERE t.county_id = $1 AND t.id = r.source_id AND t.is_standing)))",
+            own concat!(own!("r.organisation_id"), " OR r.source_id IN (SELECT id FROM task WHERE county_id = $1 AND ", own!("owner_id"), ")"))
+        }
         F::WaitingProposals => figure!(from "idea r", at "r.place_id",
             on "r.backed_on", shows "r.title, r.id", if "r.state = 'shown' AND r.backed_on <= $4 AND r.option_id IS NULL AND r.meeting_id IS NULL",
             own "1 = 0"),
@@ -484,7 +519,6 @@ pub(crate) const fn find_statements(figure: Measure) -> Option<FigureStatements>
         | F::PrivateDuties
         | F::LatePrivateDuties
         | F::WaitingClaims
-        | F::OverduePromises
         | F::OverdueAnswers
         | F::OverdueSteps
         | F::UnsortedNeeds
@@ -498,9 +532,12 @@ pub(crate) const fn find_statements(figure: Measure) -> Option<FigureStatements>
     })
 }
 
-/// One statement for the monthly totals of several measures. Each row ends with its measure's token.
+/// One statement for the monthly totals of several measures and of their unlisted parts. Each row ends with its measure's token.
 fn join_monthly(measures: impl IntoIterator<Item = Measure>) -> String {
-    join_narrowed(measures, str::to_owned)
+    join_narrowed(
+        measures.into_iter().flat_map(|measure| [Some(measure), measure.unlisted_part()]).flatten(),
+        str::to_owned,
+    )
 }
 
 /// A measure that sums by matter names its matter, so that an index can serve.
@@ -549,10 +586,12 @@ pub const FUNDING_MEASURES: [Measure; 6] = [
 pub(crate) static MONTHLY_OF_FUNDING: LazyLock<String> =
     LazyLock::new(|| join_narrowed(FUNDING_MEASURES, narrow_to_matter));
 pub(crate) static MONTHLY_OF_HEAD: LazyLock<String> =
-    LazyLock::new(|| join_monthly(HEAD_MEASURES.into_iter().chain([Measure::BrokenFacilities])));
+    LazyLock::new(|| join_monthly(HEAD_MEASURES.into_iter().chain([Measure::ConfirmedResults])));
+pub(crate) static MONTHLY_OF_LATE_RECORDS: LazyLock<String> = LazyLock::new(|| join_monthly(LATE_RECORD_MEASURES));
 pub(crate) static MONTHLY_OF_TABLE: LazyLock<String> = LazyLock::new(|| join_monthly(TABLE_MEASURES));
-pub(crate) static MONTHLY_OF_EXPORT: LazyLock<String> =
-    LazyLock::new(|| join_monthly(EXPORTED_MEASURES.map(|(measure, _)| measure)));
+pub(crate) static MONTHLY_OF_EXPORT: LazyLock<String> = LazyLock::new(|| {
+    join_monthly(EXPORTED_MEASURES.into_iter().map(|(measure, _)| measure).chain([Measure::LatePromises]))
+});
 
 /// Adds a condition that the subject implies and that an index can serve. `within!` alone makes SQLite read the county's period.
 fn narrow_each(statements: impl Iterator<Item = &'static str>, condition: &str) -> HashMap<&'static str, String> {
@@ -564,13 +603,17 @@ fn list_all() -> impl Iterator<Item = FigureStatements> {
     Measure::ALL.iter().copied().filter_map(find_statements)
 }
 
+fn list_board_statements() -> [&'static str; 4] {
+    [&MONTHLY_OF_HEAD, &MONTHLY_OF_LATE_RECORDS, &MONTHLY_OF_TABLE, &MONTHLY_OF_EXPORT]
+        .map(|statement| statement.as_str())
+}
+
 /// The same statement for a subject that is a village or a hamlet.
 pub(crate) fn narrow_to_village(statement: &'static str) -> &'static str {
     static NARROWED: LazyLock<HashMap<&str, String>> = LazyLock::new(|| {
         let lists = list_all().flat_map(|figure| [figure.size, figure.records]);
-        let boards = [MONTHLY_OF_HEAD.as_str(), MONTHLY_OF_TABLE.as_str()];
         narrow_each(
-            lists.chain(boards),
+            lists.chain(list_board_statements()),
             "p.id IN (SELECT id FROM place WHERE county_id = $1 AND (id = $2 OR village_id = $2))",
         )
     });
@@ -579,16 +622,9 @@ pub(crate) fn narrow_to_village(statement: &'static str) -> &'static str {
 
 /// For the tests that check every statement.
 #[doc(hidden)]
-pub fn list_joined_statements() -> [&'static str; 6] {
-    let [head, table] = [MONTHLY_OF_HEAD.as_str(), MONTHLY_OF_TABLE.as_str()];
-    [
-        head,
-        table,
-        MONTHLY_OF_FUNDING.as_str(),
-        MONTHLY_OF_EXPORT.as_str(),
-        narrow_to_village(head),
-        narrow_to_village(table),
-    ]
+pub fn list_joined_statements() -> Vec<&'static str> {
+    let boards = list_board_statements();
+    [boards, boards.map(narrow_to_village)].concat().into_iter().chain([MONTHLY_OF_FUNDING.as_str()]).collect()
 }
 
 /// For the tests that check every statement.

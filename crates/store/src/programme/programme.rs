@@ -11,6 +11,7 @@ use civic::programme::programme::{ParticipatingPlace, Programme};
 use civic::programme::work_plan::Task;
 use civic::time::Day;
 use civic::token::StrEnum;
+use std::collections::BTreeSet;
 use uuid::Uuid;
 
 entity_table! {
@@ -202,4 +203,23 @@ pub fn list_coming_talks(tx: &mut Tx<'_>, of: &Programme, today: Day, rows_max: 
         ),
         args![of.place, today.max(of.from), of.last_day(), rows_max],
     )
+}
+
+/// The ids of all that takes part in a programme: the organisations with a role or a task and their branches, and the joined places
+/// with those below them.
+pub fn list_participants(tx: &mut Tx<'_>, id: ProgrammeId) -> Result<BTreeSet<Uuid>> {
+    let rows: Vec<(Uuid,)> = tx.fetch_whole(
+        sql!(
+            "WITH named AS (SELECT l.organisation_id AS id FROM task t CROSS JOIN task_organisation l
+                     WHERE t.county_id = $1 AND t.programme_id = $2 AND l.county_id = $1 AND l.task_id = t.id
+                 UNION SELECT organisation_id FROM responsibility WHERE county_id = $1 AND about_id = $2),
+             joined AS (SELECT place_id AS id FROM local_brand WHERE county_id = $1 AND programme_id = $2)
+             SELECT id FROM organisation WHERE county_id = $1 AND (id IN (SELECT id FROM named) OR (branch AND parent_id IN (SELECT id FROM named)))
+             UNION ALL SELECT id FROM place WHERE county_id = $1
+                 AND (id IN (SELECT id FROM joined) OR village_id IN (SELECT id FROM joined) OR township_id IN (SELECT id FROM joined))
+             LIMIT 1000000"
+        ),
+        args![id],
+    )?;
+    Ok(rows.into_iter().map(|(id,)| id).collect())
 }

@@ -338,7 +338,7 @@ macro_rules! decides_claim {
 }
 
 /// The token of the measure that counts the duty `w` as a delay, or NULL. A late duty without a matter, such as a disclosure, is left
-/// out: its list would be a list of places.
+/// out: its list would be a list of places. `Measure::LatePromises` counts the promises.
 macro_rules! delay_measure {
     () => {
         concat!(
@@ -346,7 +346,9 @@ macro_rules! delay_measure {
                 WHEN w.due_on >= $2 OR NOT", staffed!(), "THEN NULL
                 WHEN w.noun IN ('need', 'answer') AND COALESCE(v.number, m.number) IS NULL THEN 'late_private_duties'
                 WHEN w.audience <> 'public' OR (w.matter_id IS NOT NULL AND COALESCE(v.number, m.number) IS NULL) THEN NULL
-                WHEN w.kind = 'promise_keep' THEN 'overdue_promises' WHEN w.kind = 'need_answer' THEN 'overdue_answers'
+                WHEN w.kind = 'promise_keep' OR (w.kind IN ('point_settle', 'doorstep_do') AND EXISTS (
+                    SELECT 1 FROM promise q WHERE q.county_id = $1 AND q.source_id = w.noun_id AND q.state = 'open')) THEN NULL
+                WHEN w.kind = 'need_answer' THEN 'overdue_answers'
                 WHEN w.matter_id IS NOT NULL THEN 'overdue_steps' END "
         )
     };

@@ -102,7 +102,7 @@ fn all() -> Vec<Statement> {
             ),
         );
     }
-    statements.extend(store::programme::measures::list_joined_statements().map(|text| Statement {
+    statements.extend(store::programme::measures::list_joined_statements().into_iter().map(|text| Statement {
         place: FIGURES.to_owned(),
         text: text.to_owned(),
         method: "fetch_all".to_owned(),
@@ -329,8 +329,8 @@ const WALKS: &[(&str, &str)] = &[
         "after an upload of outlines, for the places that lack one",
     ),
     ("SELECT MAX(CASE WHEN o.what ", "two tables have one row a county, and an index holds the unsealed entries alone"),
-    ("SELECT plan, build, manage, evaluate, share, FALSE, n ", "an index holds the failed matters alone"),
-    ("SELECT c.plan, c.build, ", "the same"),
+    ("SELECT DISTINCT about_id FROM responsibility ", "the worker's sweep at the end of a day"),
+    ("WITH named AS ", "places and organisations are some hundred rows"),
     ("SELECT t.village_id, t.township_id, t.phase, ", "it scans its own result: the matters of one range of duties"),
     ("SELECT COALESCE(n.category, 'other'), ", "places are some hundred rows, and their needs are found by index"),
     ("SELECT o.place_id, o.month, ", "places are some hundred rows, and their sums are found by key"),

@@ -348,6 +348,9 @@ fn build_record(ctx: &RequestContext, loaded: &NeedData, may_handle: bool) -> Re
     let state = match need.state {
         _ if need.needs_own_answer() => w.t("needs-came-back"),
         _ if need.is_reopened() => w.t("follow-up-is-back"),
+        _ if need.is_open() && need.referred_to.is_some() => {
+            w.enum_label(civic::lifecycle::status::StatusWord::Referred)
+        }
         state => w.enum_label(state),
     };
     let village = find_village(&loaded.ancestors).map(|village| village.code.to_string()).unwrap_or_default();

@@ -405,8 +405,7 @@ async fn render_need_receipt_page(
         describe_details(&living, &built, &promised, &w, today).filter(|_| matter.is_some() && !need.is_open());
 
     // Work that ended before she spoke is not her result.
-    let is_her_work =
-        !need.is_open() || promised.iter().any(|one| one.is_fulfilled() && one.ended >= Some(need.raised));
+    let is_her_work = !need.is_open() || !living.status.phase.is_open();
     let shows_result =
         matter.is_some() && living.is_work_done() && is_her_work && need.adoption != Some(AdoptionDecision::NotAdopted);
     let result = if shows_result {
@@ -439,7 +438,8 @@ async fn render_need_receipt_page(
     } else if need.is_complaint() && need.is_open() {
         w.t1("complaint-slip-waits", "office", format_office_name(need.desk, &ancestors, &w))
     } else if let Some(comeback) = &comeback {
-        comeback.follows.clone()
+        let above = trail.escalation_level().filter(|level| *level > need.lowest_desk());
+        above.map_or_else(|| comeback.follows.clone(), |level| w.t1("referral-above", "who", w.enum_label(level)))
     } else if let Some(lies) = trail.format_responsible_sentence(&w) {
         lies
     } else if let Some(office) = need.referred_to.as_ref().filter(|_| need.is_open() && !need.is_confidential()) {

@@ -43,6 +43,7 @@ struct ProposalPage {
     may_take_up: bool,
     may_check: bool,
     reply: Option<String>,
+    reason: Option<String>,
     /// The key of each heading, with its links.
     sections: Vec<(&'static str, Vec<ListItemLinkView>)>,
 }
@@ -92,6 +93,17 @@ pub(super) async fn show_proposal(ctx: RequestContext, Path(id): Path<String>, a
                 name: w.t("petition-called"),
                 text: String::new(),
             }));
+
+            // Once it was an option, that option's fate is the newer word.
+            let answered = listed.filter(|listed| listed.need.is_public() && links.option.is_none());
+            let own_matter = answered.as_ref().and_then(|listed| listed.own.clone());
+            fate.extend(own_matter.map(|(number, title)| ListItemLinkView {
+                href: format!("/m/{number}"),
+                name: title,
+                text: number,
+            }));
+            let (reply, reason) = answered.map(|listed| (listed.need.reply, listed.need.reason)).unwrap_or_default();
+
             let original = one
                 .varies
                 .map(|id| super::load_proposal(tx, id))
@@ -130,10 +142,8 @@ pub(super) async fn show_proposal(ctx: RequestContext, Path(id): Path<String>, a
                 is_helper: helped.is_some(),
                 may_check: ctx.may_take(&one.on(ctx.today), ProposalStep::CheckNames, &path),
                 may_take_up: !is_taken_up && ctx.is_allowed(Action::PrepareTopic, &path),
-                // Once it was an option, that option's fate is the newer word.
-                reply: listed
-                    .filter(|own| own.need.is_public() && links.option.is_none())
-                    .and_then(|own| own.need.reply),
+                reply,
+                reason,
                 sections,
                 one,
             })

@@ -19,6 +19,8 @@ use web::map::viewport::project_point;
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, idempotent_write};
 
 const LISTED_NAMES_MAX: u32 = 200;
+/// The preview shows every name that a file can hold, or a garbled one would be published unseen.
+const REVIEWED_NAMES_MAX: u32 = 100_000;
 /// Radius of the initial map view around the centre point that the officer entered, in metres. A tile layer alone does
 /// not say where the county is.
 const INITIAL_RADIUS_METRES: f64 = 20_000.0;
@@ -71,9 +73,11 @@ async fn load_layer_detail(ctx: &RequestContext, layers: &[Layer], one: &Layer) 
         let base =
             bounds.map(|bounds| BaseMap::load(tx, &all, Viewport::fit_bounds(bounds, MAP_SIZE_PIXELS))).transpose()?;
         let lacking = if outlines { map::list_places_without_outline(tx, LISTED_NAMES_MAX + 1)? } else { Vec::new() };
-        Ok((base, map::list_names_in_layer(tx, id, LISTED_NAMES_MAX + 1)?, lacking))
+        Ok((base, map::list_names_in_layer(tx, id, REVIEWED_NAMES_MAX)?, lacking))
     });
-    let ((base, names, lacking), w) = (read.await?, ctx.locale());
+    let ((base, mut names, lacking), w) = (read.await?, ctx.locale());
+    names.dedup();
+
     let some = |there: bool, text: String| if there { text } else { String::new() };
     let why = if outlines { "layer-missed-outline" } else { "layer-missed-other" };
     let facts = [
@@ -85,7 +89,7 @@ async fn load_layer_detail(ctx: &RequestContext, layers: &[Layer], one: &Layer) 
             some(!one.missed.is_empty(), w.t1(why, "list", one.missed.replace(' ', &w.t("layer-between")))),
         ),
         ("layer-withheld", some(one.withheld > 0, w.t1("layer-withheld-n", "n", one.withheld))),
-        ("layer-names", join_shortened(names, &w)),
+        ("layer-names", w.join_names(&names)),
         ("layer-lacking", join_shortened(lacking, &w)),
     ];
     Ok(LayerDetailView {

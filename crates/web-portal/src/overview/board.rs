@@ -10,15 +10,17 @@ use askama::Template;
 use axum::http::{HeaderValue, header};
 use axum::response::Response;
 use civic::lifecycle::result::Outcome;
-use civic::overview::{HEAD_MEASURES, Period};
+use civic::overview::{FigureReader, HEAD_MEASURES, Period};
 use civic::people::place::{Place, PlaceLevel};
 use civic::programme::measure::Measure;
+use civic::stage::Stage;
 use civic::time::Day;
+use civic::token::StrEnum;
 use store::Tx;
 use store::lifecycle::matter::{MatterCounts, PlaceListScope, ProgressFilter};
 use store::lifecycle::matter_counts;
 use store::lifecycle::result::{self, ResultFilter};
-use store::overview::{self, MonthlyTotals};
+use store::overview::{self, FigureSet, MonthlyTotals};
 use web::parts::result::load_cards;
 use web::pattern::{Board, BoardPage, Card, CardFace, Figure, Fold, Gallery, GallerySize, Head, Link, Part, PartWidth};
 use web::{Page, RequestContext};
@@ -33,6 +35,7 @@ const WALL_RELOAD_SECONDS: &str = "600";
 
 struct BoardData {
     choice: PeriodChoice,
+    reader: FigureReader,
     totals: MonthlyTotals,
     counts: MatterCounts,
     below: PlacesBelow,
@@ -46,13 +49,18 @@ fn load_totals(
     asked: Option<PeriodChoice>,
     today: Day,
 ) -> Result<(PeriodChoice, MonthlyTotals)> {
+    let mut load = |period| -> Result<MonthlyTotals> {
+        let mut totals = overview::load_totals(tx, place.query(period, today), FigureSet::Board)?;
+        Ok(totals.remove(&place.own.id).unwrap_or_default())
+    };
     if let Some(choice) = asked {
-        return Ok((choice, overview::load_board_totals(tx, place.query(choice.period, today))?));
+        return Ok((choice, load(choice.period)?));
     }
 
     let reported = PeriodChoice::of_reported_year(today);
-    let totals = overview::load_board_totals(tx, place.query(Period { until: today, ..reported.period }, today))?;
-    let is_empty = HEAD_MEASURES.iter().all(|measure| totals.sum_in(reported.period, *measure) == 0);
+    let totals = load(Period { until: today, ..reported.period })?;
+    let is_empty =
+        HEAD_MEASURES.iter().all(|measure| totals.sum_in(reported.period, *measure, FigureReader::Public) == 0);
     Ok((if is_empty { PeriodChoice::of_year(Period::of_running_year(today)) } else { reported }, totals))
 }
 
@@ -67,6 +75,7 @@ fn load_board_data(
     tx: &mut Tx<'_>,
     place: &BoardPlace,
     asked: Option<PeriodChoice>,
+    reader: FigureReader,
     today: Day,
     w: &Locale,
 ) -> Result<BoardData> {
@@ -84,7 +93,7 @@ fn load_board_data(
     let mut cards = load_cards(tx, &results, w, today)?;
     cards.sort_by_key(|card| !matches!(card.face, CardFace::Photo { .. }));
 
-    Ok(BoardData { choice, totals, counts, below, cards: cards.into_iter().take(CARDS_SHOWN).collect() })
+    Ok(BoardData { choice, reader, totals, counts, below, cards: cards.into_iter().take(CARDS_SHOWN).collect() })
 }
 
 fn build_head(place: &Place, choice: PeriodChoice, today: Day, w: &Locale) -> Head {
@@ -102,33 +111,44 @@ fn build_head(place: &Place, choice: PeriodChoice, today: Day, w: &Locale) -> He
     }
 }
 
-fn build_figure(measure: Measure, place: &Place, data: &BoardData, w: &Locale) -> Figure {
+fn build_figure(measure: Measure, place: &Place, data: &BoardData, today: Day, w: &Locale) -> Figure {
     let period = data.choice.period;
-    let count = data.totals.sum_in(period, measure);
-    let earlier = data.totals.sum_in(period.year_before(), measure);
+    let count = data.totals.sum_in(period, measure, data.reader);
     let unit = name_unit(measure, w);
-    let note_key = if data.choice.is_whole_year() { "board-last-year" } else { "board-same-months" };
+
+    let confirmed = data.totals.sum_in(period, Measure::ConfirmedResults, data.reader);
+    let confirmed_note = (measure == Measure::Results && count > 0).then(|| w.t1("board-confirmed", "n", confirmed));
+
+    let earlier = data.totals.sum_year_before(period, today, measure, data.reader);
+    let earlier_key = if data.choice.is_whole_year() { "board-last-year" } else { "board-same-months" };
+    let earlier_note = (earlier != 0).then(|| w.t2(earlier_key, "n", format_value(measure, earlier), "unit", &unit));
 
     Figure {
         label: name_measure(measure, w),
         value: format_value(measure, count),
         href: Some(format_list_href(measure, place, period)),
         listed: Some(count),
-        note: (earlier != 0).then(|| w.t2(note_key, "n", format_value(measure, earlier), "unit", &unit)),
+        note: confirmed_note.into_iter().chain(earlier_note).reduce(|first, second| w.join_list(&[&first, &second])),
         unit,
     }
 }
 
 fn build_open_part(place: &Place, data: &BoardData, today: Day, w: &Locale) -> Result<Option<Part>> {
     let open = data.counts.count_matching(ProgressFilter::Open);
-    if open == 0 {
+    let in_stages: i64 =
+        Stage::ALL.iter().map(|stage| data.counts.count_matching(ProgressFilter::OpenIn(*stage))).sum();
+    if in_stages == 0 {
         return Ok(None);
     }
 
     let flow = StageFlow::new(place, &data.counts, &data.totals, today, w);
     let list = Link::new(format_list_href(Measure::OpenMatters, place, data.choice.period), w.t("board-open-list"));
     let part = Part::new("open", w.t1("board-open", "n", format_value(Measure::OpenMatters, open)), &flow)?;
-    Ok(Some(part.with_note(w.t1("board-cells", "n", flow.matters_per_cell)).with_counted_link(list, open)))
+
+    let completed =
+        if in_stages > open { w.t1("board-completed-in-stages", "n", in_stages - open) } else { String::new() };
+    let note = w.join_list(&[&completed, &w.t1("board-cells", "n", flow.matters_per_cell)]);
+    Ok(Some(part.with_note(note).with_counted_link(list, open)))
 }
 
 fn build_places_part(place: &Place, data: &BoardData, w: &Locale) -> Result<Option<Part>> {
@@ -144,7 +164,7 @@ fn build_results_part(place: &Place, data: &BoardData, w: &Locale) -> Result<Opt
         return Ok(None);
     }
 
-    let count = data.totals.sum_in(data.choice.period, Measure::Results);
+    let count = data.totals.sum_in(data.choice.period, Measure::Results, data.reader);
     let text = w.t1("board-all-results", "n", format_value(Measure::Results, count));
     let all = Link::new(format_list_href(Measure::Results, place, data.choice.period), text);
     let part = Part::new("results", w.t("board-results"), &Gallery::new(data.cards.clone(), GallerySize::Large, w))?;
@@ -164,8 +184,8 @@ fn build_parts(ctx: &RequestContext, place: &BoardPlace, data: &BoardData) -> Re
     let own = &place.own;
 
     let delays = DelayList::new(ctx, place, &data.totals).map(|list| Part::new("delays", w.t("board-delays"), &list));
-    let months =
-        MonthChart::new(data.choice, &data.totals, &w).map(|chart| Part::new("months", w.t("board-months"), &chart));
+    let months = MonthChart::new(data.choice, &data.totals, ctx.today, &w)
+        .map(|chart| Part::new("months", w.t("board-months"), &chart));
     let narrow_parts = [delays.transpose()?, months.transpose()?, build_places_part(own, data, &w)?];
     let width = if narrow_parts.iter().all(Option::is_some) { PartWidth::Third } else { PartWidth::Half };
 
@@ -185,13 +205,14 @@ async fn build_page(ctx: &RequestContext, place: BoardPlace, asked: Option<Perio
     let w = ctx.locale();
     let today = ctx.today;
 
+    let reader = place.find_reader(ctx);
     let subject = place.clone();
     let words = w.clone();
-    let data = ctx.read_transaction(move |tx| load_board_data(tx, &subject, asked, today, &words)).await?;
+    let data = ctx.read_transaction(move |tx| load_board_data(tx, &subject, asked, reader, today, &words)).await?;
 
     let board = Board {
         head: build_head(&place.own, data.choice, today, &w),
-        figures: HEAD_MEASURES.iter().map(|measure| build_figure(*measure, &place.own, &data, &w)).collect(),
+        figures: HEAD_MEASURES.iter().map(|measure| build_figure(*measure, &place.own, &data, today, &w)).collect(),
         parts: build_parts(ctx, &place, &data)?,
         ..Board::default()
     };

@@ -121,12 +121,13 @@ pub(super) struct MonthChart {
 
 impl MonthChart {
     /// `None` if the period has no result.
-    pub(super) fn new(choice: PeriodChoice, totals: &MonthlyTotals, w: &Locale) -> Option<Self> {
+    pub(super) fn new(choice: PeriodChoice, totals: &MonthlyTotals, today: Day, w: &Locale) -> Option<Self> {
         let period = choice.period;
         let days: Vec<Day> = (0..12).map(|month| period.from.plus_months(month)).collect();
         let count = |day: Day| if day <= period.until { totals.count_in_month(day, Measure::Results) } else { 0 };
+        let count_earlier = |day: Day| totals.count_year_ago(day, today, Measure::Results);
         let counts: Vec<i64> = days.iter().copied().map(count).collect();
-        let earlier_counts: Vec<i64> = days.iter().map(|day| count(day.plus_years(-1))).collect();
+        let earlier_counts: Vec<i64> = days.iter().copied().map(count_earlier).collect();
         if counts.iter().all(|n| *n == 0) {
             return None;
         }
@@ -139,7 +140,7 @@ impl MonthChart {
         let build_bars = |(at, day): (i64, &Day)| MonthBars {
             x: 30 + at * 24,
             height: scale(count(*day)),
-            earlier_height: scale(count(day.plus_years(-1))),
+            earlier_height: scale(count_earlier(*day)),
             label: (at % 2 == 1).then(|| w.t1("place-month", "n", i64::from(day.month()))),
         };
 

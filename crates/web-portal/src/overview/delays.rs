@@ -3,7 +3,7 @@
 use super::BoardPlace;
 use super::figure::{describe_if_small, format_list_href, format_value, name_measure, name_unit};
 use askama::Template;
-use civic::overview::{DELAY_MEASURES, Period};
+use civic::overview::{DELAY_MEASURES, LATE_RECORD_MEASURES, Period};
 use civic::programme::measure::Measure;
 use store::overview::MonthlyTotals;
 use web::RequestContext;
@@ -44,7 +44,7 @@ fn build_row(ctx: &RequestContext, place: &BoardPlace, measure: Measure, totals:
         note,
         value: format_value(measure, count),
         unit: name_unit(measure, &w),
-        is_late: first_due.is_some_and(|due| due < today),
+        is_late: measure == Measure::LatePromises || first_due.is_some_and(|due| due < today),
     };
     if !measure.is_private() || place.is_workplace(ctx) {
         return Some(row);
@@ -61,7 +61,7 @@ fn build_row(ctx: &RequestContext, place: &BoardPlace, measure: Measure, totals:
 impl DelayList {
     /// `None` if nothing waits.
     pub(super) fn new(ctx: &RequestContext, place: &BoardPlace, totals: &MonthlyTotals) -> Option<Self> {
-        let measures = DELAY_MEASURES.into_iter().chain([Measure::BrokenFacilities]);
+        let measures = LATE_RECORD_MEASURES.into_iter().chain(DELAY_MEASURES);
         let rows: Vec<_> = measures.filter_map(|measure| build_row(ctx, place, measure, totals)).collect();
         (!rows.is_empty()).then_some(Self { rows })
     }

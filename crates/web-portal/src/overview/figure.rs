@@ -2,6 +2,7 @@
 
 use crate::lifecycle::matter::find_state_filter_of_measure;
 use app::Locale;
+use app::export::IntoCell;
 use civic::build::workday::Workdays;
 use civic::money::Fen;
 use civic::overview::Period;
@@ -9,6 +10,7 @@ use civic::people::place::Place;
 use civic::programme::measure::{Measure, Unit};
 use civic::small_counts::{PublishedCountKind, publishable_group_size};
 use civic::token::StrEnum;
+use paper::sheet::SheetCell;
 
 /// A board calls some measures by a shorter name than a report does.
 pub(super) fn name_measure(measure: Measure, w: &Locale) -> String {
@@ -34,6 +36,15 @@ pub(super) fn format_value(measure: Measure, n: i64) -> String {
     text
 }
 
+/// A number, so that a spreadsheet can sum it.
+pub(super) fn to_sheet_cell(measure: Measure, n: i64) -> SheetCell {
+    match measure.unit() {
+        Unit::Fen => Fen::new(n).into_cell(),
+        Unit::QuarterDays => Workdays::from_quarter_days(n).into_cell(),
+        Unit::Count => n.into_cell(),
+    }
+}
+
 /// What the public reads instead of a small number of private needs.
 pub(super) fn describe_if_small(n: i64, w: &Locale) -> Option<String> {
     publishable_group_size(n).is_none().then(|| w.t1("overview-few", "n", PublishedCountKind::Group.min_group_size()))
@@ -53,7 +64,11 @@ pub(super) fn find_own_list_href(measure: Measure, place: &Place, period: Period
 pub(super) fn format_list_href(measure: Measure, place: &Place, period: Period) -> String {
     find_own_list_href(measure, place, period).unwrap_or_else(|| {
         let path = format!("/p/{}/figures/{}", place.code, measure.as_str());
-        if measure.is_state_of_today() { path } else { format!("{path}?from={}&until={}", period.from, period.until) }
+        if measure.is_month_end_snapshot() {
+            path
+        } else {
+            format!("{path}?from={}&until={}", period.from, period.until)
+        }
     })
 }
 

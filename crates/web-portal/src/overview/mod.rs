@@ -12,12 +12,12 @@ use app::{Error, Locale, Result};
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::PlaceId;
-use civic::overview::Period;
+use civic::overview::{FigureReader, Period};
 use civic::people::place::{Place, PlaceCode, PlaceLevel, find_village};
 use civic::people::standing::{Action, Visibility};
 use civic::programme::annual_report::choose_period_end;
 use civic::time::Day;
-use store::overview::BoardQuery;
+use store::overview::TotalsQuery;
 use store::people::place;
 use web::pattern::{Fold, Link};
 use web::{ExportFormat, FormState, MenuEntry, PageLayout, RequestContext, Route, redirect_see_other};
@@ -68,8 +68,12 @@ impl BoardPlace {
         ctx.is_allowed(Action::ReadWork, &self.list_ids()) && !ctx.is_desk_only()
     }
 
-    fn query(&self, period: Period, today: Day) -> BoardQuery {
-        BoardQuery {
+    fn find_reader(&self, ctx: &RequestContext) -> FigureReader {
+        if self.is_workplace(ctx) { FigureReader::Staff } else { FigureReader::Public }
+    }
+
+    fn query(&self, period: Period, today: Day) -> TotalsQuery {
+        TotalsQuery {
             root: self.ancestors.last().unwrap_or(&self.own).id,
             place: self.own.id,
             level: self.own.kind.level(),
@@ -152,7 +156,7 @@ impl PeriodChoice {
     }
 
     fn list_downloads(self, place: &Place, w: &Locale) -> Vec<Link> {
-        let href = self.board_href(place);
+        let href = self.table_href(place);
         vec![
             Link::new(format!("{href}&as=xlsx"), w.t("list-xlsx")),
             Link::new(format!("{href}&as=csv"), w.t("list-csv")),
@@ -170,17 +174,15 @@ async fn show_overview(ctx: RequestContext, Path(code): Path<String>, fields: Fo
 
     let today = ctx.today;
     let asked = PeriodChoice::parse(fields.value("year"), today);
-    if let Some(file) = ExportFormat::from_query(&fields) {
-        // Without a year, the released export covers the last twelve months.
-        let period = asked.map_or_else(|| Period::of_recent_months(today), |choice| choice.period);
-        return export::export_overview(&ctx, file, place, period).await;
-    }
-
-    match fields.value("view") {
-        "places" => {
-            table::show_table(&ctx, place, asked.unwrap_or_else(|| PeriodChoice::of_reported_year(today))).await
+    match (fields.value("view"), ExportFormat::from_query(&fields)) {
+        ("places", file) => {
+            table::show_table(&ctx, place, asked.unwrap_or_else(|| PeriodChoice::of_reported_year(today)), file).await
         }
-        "wall" => board::show_wall(&ctx, place, asked).await,
+        (_, Some(file)) => {
+            let period = asked.map_or_else(|| Period::of_recent_months(today), |choice| choice.period);
+            export::export_all_measures(&ctx, file, place, period).await
+        }
+        ("wall", None) => board::show_wall(&ctx, place, asked).await,
         _ => board::show_board(&ctx, place, asked).await,
     }
 }

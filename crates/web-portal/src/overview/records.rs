@@ -2,6 +2,7 @@
 
 use super::BoardPlace;
 use super::figure::{describe_if_small, find_own_list_href, name_measure};
+use app::lifecycle::matter::format_status;
 use app::list_limits::to_length;
 use app::programme::report::format_amount;
 use app::{Error, Locale, Result};
@@ -9,7 +10,7 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::OrganisationId;
-use civic::overview::{DELAY_MEASURES, Period};
+use civic::overview::{DELAY_MEASURES, FigureReader, Period};
 use civic::people::place::{PlaceLevel, find_village};
 use civic::people::standing::Visibility;
 use civic::programme::annual_report::first_day_of_year;
@@ -87,7 +88,7 @@ impl FigureRequest {
         let until = Day::parse(fields.value("until")).unwrap_or(today);
         let from = Day::parse(fields.value("from")).unwrap_or_else(|| first_day_of_year(until));
         let period = match measure {
-            _ if measure.is_state_of_today() => Period::of_running_year(today),
+            _ if measure.is_month_end_snapshot() => Period::of_running_year(today),
             Measure::UnansweredNeeds => Period { from: measure.first_day(until), until },
             // A single day could show what one household paid.
             Measure::LeviedMoney | Measure::LeviedLabour => Period { from, until }.widen_to_whole_months(),
@@ -124,7 +125,7 @@ fn build_record_row(measure: Measure, record: &FigureRecord, w: &Locale) -> RowV
     RowView {
         href: Some(format_record_url(measure, record)),
         title: format_record_title(measure, record, w),
-        detail: String::new(),
+        detail: record.find_status(measure).map(|status| format_status(status, w)).unwrap_or_default(),
         place: record.place_name.clone(),
         day: record.day.map(|day| w.format_full_day(&day)).unwrap_or_default(),
         amount: record.amount,
@@ -154,7 +155,7 @@ fn build_late_matter_row(matter: LateMatter, today: Day, w: &Locale) -> RowView 
     RowView {
         href: Some(format!("/m/{}", matter.number)),
         title: matter.title.unwrap_or(matter.number),
-        detail: app::lifecycle::matter::format_status(matter.status, w),
+        detail: format_status(matter.status, w),
         place: matter.place_name,
         day: w.format_full_day(&matter.first_due),
         amount: 1,
@@ -197,8 +198,29 @@ async fn load_records(ctx: &RequestContext, place: &BoardPlace, request: &Figure
     let Some(list) = ctx.read_transaction(move |tx| Ok(figure_list::load(tx, query)?)).await? else {
         return Ok(FigureContent::DefinitionOnly);
     };
-    let rows = request.cut_page(list.records).map(|record| build_record_row(request.measure, &record, &w)).collect();
-    Ok(FigureContent::List(Listing { rows, row_count: list.record_count, total: list.total }))
+
+    let unlisted = count_unlisted(ctx, place, request, list.unlisted);
+    let unlisted_row = (unlisted > 0 && request.page == 1).then(|| RowView {
+        href: None,
+        title: w.enum_label(Measure::PrivateNeeds),
+        detail: String::new(),
+        place: String::new(),
+        day: String::new(),
+        amount: unlisted,
+        value: unlisted.to_string(),
+    });
+
+    let listed = request.cut_page(list.records).map(|record| build_record_row(request.measure, &record, &w));
+    let rows = unlisted_row.into_iter().chain(listed).collect();
+    Ok(FigureContent::List(Listing { rows, row_count: list.record_count, total: list.total + unlisted }))
+}
+
+/// How many private needs the list's total includes for this reader.
+fn count_unlisted(ctx: &RequestContext, place: &BoardPlace, request: &FigureRequest, exact: i64) -> i64 {
+    let reader = place.find_reader(ctx);
+    let is_on_board = request.period.is_of_board(ctx.today) && place.own.kind.level() != PlaceLevel::Hamlet;
+
+    if is_on_board || reader == FigureReader::Staff { reader.count_shown(exact) } else { 0 }
 }
 
 async fn build_head(ctx: &RequestContext, place: &BoardPlace, request: &FigureRequest) -> Result<Head> {
@@ -273,12 +295,14 @@ pub(super) async fn show_figure(
         note: None,
         rows: Vec::new(),
         is_delay: request.is_delay(),
-        shows_places: !request.is_delay() || place.is_workplace(&ctx),
+        shows_places: !(request.is_delay() || measure == Measure::LatePromises) || place.is_workplace(&ctx),
         has_values: false,
         pager: None,
     };
     match content {
-        FigureContent::List(listing) if listing.row_count == 0 => page.note = Some(w.t("board-no-records")),
+        FigureContent::List(listing) if listing.row_count == 0 && listing.total == 0 => {
+            page.note = Some(w.t("board-no-records"))
+        }
         FigureContent::List(listing) => {
             page.pager = Some(build_pager(&ctx, &request, &listing));
             page.has_values = listing.rows.iter().any(|row| !row.value.is_empty());

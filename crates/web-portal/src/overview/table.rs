@@ -1,8 +1,8 @@
 //! The one table by place. Places stand in the order of their codes, and no column says who is late (AF7).
 
-use super::figure::{format_list_href, format_value, name_measure, name_unit};
+use super::figure::{format_list_href, format_value, name_measure, name_unit, to_sheet_cell};
 use super::{BoardPlace, PeriodChoice};
-use app::Result;
+use app::{Result, cells};
 use askama::Template;
 use axum::response::Response;
 use civic::overview::TABLE_MEASURES;
@@ -11,11 +11,12 @@ use civic::people::standing::Action;
 use civic::programme::measure::Measure;
 use store::lifecycle::matter::{PlaceListScope, ProgressFilter};
 use store::lifecycle::matter_counts;
-use store::overview;
+use store::overview::{self, FigureSet};
 use web::pattern::{Fold, Head, Link};
-use web::{Page, PageLayout, RequestContext};
+use web::{ExportFormat, Page, PageLayout, RequestContext, export_whole_table};
 
 struct CellView {
+    measure: Measure,
     heading: String,
     value: String,
     count: i64,
@@ -48,8 +49,27 @@ fn list_related_pages(ctx: &RequestContext, place: &BoardPlace) -> Vec<Link> {
     links
 }
 
-pub(super) async fn show_table(ctx: &RequestContext, place: BoardPlace, choice: PeriodChoice) -> Result<Response> {
+async fn export_table(file: ExportFormat, page: &TablePage) -> Result<Response> {
+    let headings = page.total.cells.iter().map(|cell| cell.heading.clone());
+    let head = [page.layout.w.t("overview-col-place")].into_iter().chain(headings).collect();
+
+    let to_cells = |row: &RowView| {
+        let figures = row.cells.iter().map(|cell| to_sheet_cell(cell.measure, cell.count));
+        cells![row.place.text.clone()].into_iter().chain(figures).collect()
+    };
+    let rows = page.rows.iter().chain([&page.total]).map(to_cells).collect();
+    export_whole_table(file, "overview", head, rows).await
+}
+
+/// With `file`, the same rows come as a download.
+pub(super) async fn show_table(
+    ctx: &RequestContext,
+    place: BoardPlace,
+    choice: PeriodChoice,
+    file: Option<ExportFormat>,
+) -> Result<Response> {
     let layout = place.build_layout(ctx);
+    let reader = place.find_reader(ctx);
     let w = ctx.locale();
     let today = ctx.today;
     let own = &place.own;
@@ -60,7 +80,7 @@ pub(super) async fn show_table(ctx: &RequestContext, place: BoardPlace, choice: 
         let own_counts = matter_counts::count_by_state(tx, PlaceListScope::from_ancestors(&subject.ancestors))?;
         counts.insert(subject.own.id, own_counts);
 
-        let totals = overview::load_table_totals(tx, subject.query(choice.period, today))?;
+        let totals = overview::load_totals(tx, subject.query(choice.period, today), FigureSet::Table)?;
         Ok((subject.list_children(tx, today)?, counts, totals))
     });
     let (children, counts, totals) = read.await?;
@@ -68,12 +88,13 @@ pub(super) async fn show_table(ctx: &RequestContext, place: BoardPlace, choice: 
     let build_cell = |at: &Place, measure: Measure| {
         let count = match ProgressFilter::of_measure(measure) {
             Some(filter) => counts.get(&at.id).map_or(0, |counts| counts.count_matching(filter)),
-            None => totals.get(&at.id).map_or(0, |totals| totals.sum_in(choice.period, measure)),
+            None => totals.get(&at.id).map_or(0, |totals| totals.sum_in(choice.period, measure, reader)),
         };
         let name = name_measure(measure, &w);
         let unit = name_unit(measure, &w);
 
         CellView {
+            measure,
             heading: if unit.is_empty() { name } else { w.t2("board-heading", "name", name, "unit", unit) },
             value: format_value(measure, count),
             count,
@@ -98,12 +119,16 @@ pub(super) async fn show_table(ctx: &RequestContext, place: BoardPlace, choice: 
         ],
         ..Head::new(w.t1("board-table-title", "name", &own.name))
     };
-    Page(TablePage {
+    let page = TablePage {
         layout,
         head,
         rows: children.iter().map(|child| build_row(child, child.name.clone())).collect(),
         total: build_row(own, w.t1("overview-all-of", "name", &own.name)),
         related: list_related_pages(ctx, &place),
-    })
-    .render_ok()
+    };
+
+    match file {
+        Some(file) => export_table(file, &page).await,
+        None => Page(page).render_ok(),
+    }
 }

@@ -120,7 +120,11 @@ pub(super) async fn submit_correction(
                         .matter
                         .map(|id| app::intake::proposal::check_text_is_no_proposal(uow.tx, id, before))
                         .transpose()?;
-                    RevisionChange::Text(*part, part.parse_replacement(before, typed.value("text")).refuse()?)
+                    let text = part.parse_replacement(before, typed.value("text")).refuse()?;
+                    if part.field == "beneficiaries" {
+                        app::build::job_result::check_beneficiaries_fit_roll(uow, origin.place, &text)?;
+                    }
+                    RevisionChange::Text(*part, text)
                 }
                 (RevisableItemContent::Photo(old, _), Some(photo)) => {
                     RevisionChange::Photo(*old, Some(photo.insert_row(uow.tx, FileKind::Photo, uow.now, uow.chance)?))

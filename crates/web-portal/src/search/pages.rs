@@ -3,9 +3,11 @@
 use super::highlight::{TextSpan, highlight_snippet, highlight_text};
 use crate::help::{HelpHits, search_functions_and_tasks};
 use app::Result;
+use app::lifecycle::matter::format_status;
 use app::list_limits::truncate_to_page;
 use askama::Template;
 use axum::response::Response;
+use civic::id::MatterId;
 use civic::people::standing::{Action, Visibility};
 use civic::public::SearchListingKind;
 use civic::stage::Stage;
@@ -110,18 +112,23 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
     let stage = Stage::parse(fields.value("stage"));
     let after = parse_cursor(fields.value("after"));
     let question = q.clone();
-    let (ancestors, (words, up, mut hits, titles)) = read_at_requested_place(&ctx, &fields, move |tx, _, ancestors| {
-        let words = words_of::tokenise_query(&question);
-        // An empty path means the whole county.
-        let path = if ancestors.len() > 1 { ancestors.iter().map(|place| place.id).collect() } else { Vec::new() };
-        let asked = SearchQuery { words, kind, path, stage };
-        let (up, hits) = search_with_parent_place_fallback(tx, &asked, after)?;
-        let marked: Vec<String> =
-            asked.words.iter().flat_map(|word| words_of::expand_synonyms(word)).map(str::to_owned).collect();
-        let titles = store::search::list_titles(tx, &hits.rows)?;
-        Ok((marked, up, hits, titles))
-    })
-    .await?;
+    let (ancestors, (words, up, mut hits, titles, statuses)) =
+        read_at_requested_place(&ctx, &fields, move |tx, _, ancestors| {
+            let words = words_of::tokenise_query(&question);
+            // An empty path means the whole county.
+            let path = if ancestors.len() > 1 { ancestors.iter().map(|place| place.id).collect() } else { Vec::new() };
+            let asked = SearchQuery { words, kind, path, stage };
+            let (up, hits) = search_with_parent_place_fallback(tx, &asked, after)?;
+            let marked: Vec<String> =
+                asked.words.iter().flat_map(|word| words_of::expand_synonyms(word)).map(str::to_owned).collect();
+            let titles = store::search::list_titles(tx, &hits.rows)?;
+
+            let matters = hits.rows.iter().filter(|hit| hit.kind == SearchListingKind::Matter);
+            let statuses =
+                store::lifecycle::status::load_by_ids(tx, &matters.map(|hit| hit.id.into()).collect::<Vec<_>>())?;
+            Ok((marked, up, hits, titles, statuses))
+        })
+        .await?;
     let has_match = hits.n > 0 && !hits.some;
     let w = ctx.locale();
     let at = ancestors.first().map(|place| place.code.to_string()).unwrap_or_default();
@@ -173,7 +180,10 @@ async fn show_search(ctx: RequestContext, fields: FormState) -> Result<Response>
                 text: highlight_snippet(&hit.text, &words),
                 meta: w.join_list(&[
                     &w.enum_label(hit.kind),
-                    &hit.stage.map(|stage| w.enum_label(stage)).unwrap_or_default(),
+                    &match statuses.get(&MatterId::from(hit.id)) {
+                        Some(status) => format_status(*status, &w),
+                        None => hit.stage.map(|stage| w.enum_label(stage)).unwrap_or_default(),
+                    },
                     hit.number.as_deref().unwrap_or_default(),
                     &hit.place_name,
                     &w.format_day(&hit.day, &ctx.today),

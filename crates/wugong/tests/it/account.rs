@@ -147,7 +147,7 @@ fn whoever_finds_an_account_wrong_objects_and_nothing_goes_on_before_a_right_one
         answer.clone().forge("outcome", "to_meeting").send().is(422).says("无需开会表决");
         let next = answer.set("outcome", "changed").send().is(303);
         assert_eq!(next.location(), format!("{project}/account/new"), "who was wrong writes a further one");
-        let shown = anybody.get(&page).ok().says("有人指出不对，要重写一份").says("过磅单上是20方").says("已修改");
+        let shown = anybody.get(&page).ok().says("有人指出不对，要重写一份").says("过磅单上是20方").says("同意修改");
         shown.click("打印答复").ok().says("过磅单上是20方").hides("我家拉的");
         anybody.get(&format!("/m/{number}")).ok().says("有人提了异议").says("过磅单上是20方");
         who.get("/work").ok().says("重写决算");

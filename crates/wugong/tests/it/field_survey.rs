@@ -274,3 +274,36 @@ fn the_office_counts_the_survey_of_a_dissolved_association() {
         host_form(&office, &survey, "/close").send().is(303);
     });
 }
+
+#[test]
+fn a_survey_goes_to_chosen_villages_and_names_only_those_that_answered() {
+    on_both(|town| {
+        let silent = town.put_place("429990101203", "陆水村", "LS", Some(town.township));
+        let left_out = town.put_place("429990101204", "石鼓村", "SG", Some(town.township));
+        let settle = |at, lane: &str| -> Vec<Visitor> {
+            let move_in = |n| town.resident(town.villager(at, town.household(at, &format!("{lane}{n}号")), "葛秋"));
+            (0..20).map(move_in).collect()
+        };
+        let [first, second, _, unasked] =
+            [(town.hamlet, "南巷"), (town.village_2, "北巷"), (silent, "东巷"), (left_out, "西巷")]
+                .map(|(at, lane)| settle(at, lane));
+
+        let county = town.staff(StaffRole::County, town.root);
+        let survey = drafted(paste_form(&county));
+        let plan = host_form(&county, &survey, "/open").set("coverage", "all").set("from", &town.today().to_string());
+        let plan =
+            [town.village, town.village_2, silent].iter().fold(plan, |plan, id| plan.tick("villages", &id.to_string()));
+        plan.send().is(303).follow().says("竹溪村、梨园村、陆水村").says("60户");
+
+        town.visitor().get("/p/429990101203").ok().says("赶集");
+        town.visitor().get("/p/429990101204").ok().hides("赶集");
+        unasked[0].get(&format!("{survey}/answer")).is(303);
+        first[..12].iter().chain(&second[..10]).for_each(|who| answer(who, &survey, "1", ""));
+        town.at("2026-04-27 9:00");
+        host_form(&town.staff(StaffRole::County, town.root), &survey, "/close").send().is(303);
+
+        town.visitor().get(&survey).ok().says("竹溪村：").says("梨园村：").hides("陆水村：");
+        recount(&town.visitor(), &survey, "result.json");
+        assert_eq!(town.verify().problems, []);
+    });
+}

@@ -396,6 +396,24 @@ fn a_talk_without_a_difference_enters_by_itself() {
 }
 
 #[test]
+fn a_talk_that_is_held_early_dates_its_promise_on_that_day() {
+    on_both(|town| {
+        let keeper = town.staff(StaffRole::Committee, town.village);
+        let call =
+            keeper.get("/talks/call").ok().form("/talks/call").set("venue", "晒谷场").set("evening", "2026-04-14");
+        let talk = address(&call.send().is(303)).replace("/talks/", "/meetings/");
+
+        let mut phone = Phone::takes(town, &keeper, &talk, 0);
+        phone.notes(json!({ "what": "point", "point": town.id::<()>().to_string(), "text": "塘要清", "by": "村委会" }));
+        assert_eq!(phone.ends("close").sends()["entered"], true);
+
+        let made: (civic::time::Day,) =
+            town.read(|tx| tx.fetch_one("SELECT made_on FROM promise WHERE county_id = $1", &[]));
+        assert_eq!(made.0, town.today());
+    });
+}
+
+#[test]
 fn only_the_doubtful_point_waits_and_its_volunteer_agrees_in_one_tap() {
     on_both(|town| {
         town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), "柳建平");

@@ -339,11 +339,9 @@ fn a_levy_goes_from_the_countys_caps_to_its_rest_and_never_shows_who_has_not_pai
         let state = load().state;
         set_state(ResolutionState::Void);
         for page in [anybody.get(&levy), anybody.get(&format!("{levy}/sheet")), second.get(&mine), who.get(&home(5))] {
-            page.ok()
-                .says("不能再收")
-                .omits_label("levy-state-collecting")
-                .omits("levy-money-text")
-                .omits("levy-own-open");
+            let tag = format!("{}</span>", town.app.locale(app::Lang::Zh).t("levy-state-collecting"));
+            assert!(!page.html().contains(&tag));
+            page.ok().says("不能再收").omits("levy-money-text").omits("levy-own-open");
         }
         for list in ["/levies", "/mine/levies"] {
             second.get(list).ok().says("已失效").omits("levy-state-collecting");

@@ -243,7 +243,7 @@ fn a_fault_goes_by_token_and_is_closed_by_an_update() {
         );
         mock.on("GET requests/638344.xml", 404, "");
         link.after(10);
-        town.visitor().get(&report).ok().says("路补好了").says("水管站答复了");
+        town.visitor().get(&report).ok().says("路补好了").says("水管站报告已修好");
 
         town.wait_minutes(14 * 24 * 60);
         Worker::new(town.app.clone()).send_follow_up_questions().unwrap();

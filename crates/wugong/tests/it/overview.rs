@@ -19,7 +19,7 @@ pub fn refresh(town: &Town) -> usize {
 }
 
 /// The number of the first figure whose address contains `part`.
-fn read_figure(who: &Visitor, path: &str, part: &str) -> Option<i64> {
+pub fn read_figure(who: &Visitor, path: &str, part: &str) -> Option<i64> {
     let page = who.get(path).ok();
     check_figures(who, &page);
     list_figures(&page).into_iter().find(|(href, _)| href.contains(part)).map(|(_, count)| count)
@@ -40,16 +40,16 @@ fn a_figure_equals_its_list_before_and_after_the_worker_has_counted() {
         anybody.get(COUNTY).ok().shows("board-first").omits("board-delays").omits("board-last-year");
 
         for n in 1..=3 {
-            town.public_matter(town.village_2, &format!("梨园第{n}件"));
-            assert_eq!(read_figure(&anybody, COUNTY, "figures/matters"), Some(n));
+            crate::overview_agreement::publish_need(town, "429990101202", town.village_2, &format!("梨园第{n}件"));
+            assert_eq!(read_figure(&anybody, COUNTY, "figures/needs"), Some(n));
             assert_eq!(
-                read_figure(&anybody, &format!("{TOWNSHIP}?view=places"), "429990101202/figures/matters"),
+                read_figure(&anybody, &format!("{TOWNSHIP}?view=places"), "429990101202/figures/needs"),
                 Some(n)
             );
 
             assert!(refresh(town) > 0);
             assert_eq!(refresh(town), 0, "what did not change is not written again");
-            assert_eq!(read_figure(&anybody, COUNTY, "figures/matters"), Some(n));
+            assert_eq!(read_figure(&anybody, COUNTY, "figures/needs"), Some(n));
         }
 
         let table = anybody
@@ -87,7 +87,7 @@ fn a_board_whose_totals_are_current_counts_nothing_itself() {
         town.seal();
         assert_eq!(count_statements(), current, "sealing changes no figure");
         town.public_matter(town.village, "第二件");
-        assert_eq!(count_statements(), current + 3);
+        assert_eq!(count_statements(), current + 4);
     });
 }
 
@@ -207,7 +207,7 @@ fn a_year_later_a_place_stands_beside_its_own_past() {
         town.at("2027-06-22 10:00");
         town.public_matter(town.village, "第二年的事");
         refresh(town);
-        anybody.get(VILLAGE).ok().says("2027年1月到6月").says("上年同期1件").click("2026年").ok().says("2026年全年");
+        anybody.get(VILLAGE).ok().says("2027年1月到6月").click("2026年").ok().says("2026年全年");
 
         // A month's end stays as it was counted.
         assert_eq!(read_village_row(&anybody, &format!("{VILLAGE}?as=csv"))["公开的事项"], "2");

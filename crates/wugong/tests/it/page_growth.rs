@@ -12,8 +12,9 @@ use std::collections::{BTreeMap, BTreeSet};
 const NEEDS_PER_STEP: usize = 300;
 
 /// These sort or count a place's open needs. An index in their order would slow down the writing of every need.
-/// A board counts them only until the worker has caught up, and no worker runs here.
-const GROWING_ROUTES: [&str; 4] = ["/needs", "/needs/sort", "/p/{code}/overview", "/places/{place}/end"];
+/// A board counts them only until the worker has caught up, and no worker runs here. The list behind its figure counts them too.
+const GROWING_ROUTES: [&str; 5] =
+    ["/needs", "/needs/sort", "/p/{code}/figures/{measure}", "/p/{code}/overview", "/places/{place}/end"];
 
 #[test]
 fn pages_cost_the_same_with_twice_the_open_needs_on_sqlite() {

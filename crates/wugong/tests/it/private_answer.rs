@@ -238,6 +238,12 @@ fn a_raisers_no_gets_a_new_deadline_climbs_and_the_second_is_the_townships_duty(
         assert!(row(town, need.code).is_open());
 
         assert!(township.get("/work").ok().html().contains(&need.id.to_string()));
+        town.staff_account(StaffRole::County, town.root);
+        town.at("2026-06-01 9:00");
+        assert_eq!(Worker::new(town.app.clone()).escalate_overdue_needs_and_faults().unwrap(), 1);
+        slip(town, &need).says("乡镇到期没办，报到县里").omits("comeback-follows-township");
+
+        let township = town.staff(StaffRole::Township, town.township);
         let form = township.get(&referral).ok().says(ACCOUNTS).form_ending("/answer");
         form.set("adoption", "answered").set("reply", "周三到镇财政所看账").send().is(303);
         slip(town, &need).says("周三到镇财政所看账");

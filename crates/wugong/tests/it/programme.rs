@@ -111,3 +111,20 @@ fn a_task_rests_on_a_document_and_is_done_where_one_sees_it() {
         assert!(town.verify().problems.is_empty());
     });
 }
+
+#[test]
+fn a_programme_counts_only_the_work_of_those_who_take_part() {
+    on_both(|town| {
+        let (association, branches) = crate::organisations_act::eighteen_branches(town);
+        let host = town.signed_in(town.term_account(association));
+        crate::organisation::activity(&host, &format!("/organisations/{}", branches[0]), "service", "").is(303);
+
+        let (county, page) = programme(town);
+        let count_activities = || crate::overview_figures::add_up_rows(&county, &format!("{page}?list=activity"));
+        assert_eq!(count_activities(), 0);
+
+        task_form(&county, &page, &association.to_string()).send().is(303);
+        assert_eq!(count_activities(), 1);
+        crate::overview_figures::check_figures(&county, &county.get(&page).ok());
+    });
+}

@@ -175,7 +175,10 @@ fn only_a_raiser_judges_and_the_verdict_names_nobody() {
         she.get(&promise).ok().form_ending("/verdict").press("is", "not").is(303);
         committee(town).get(&promise).ok().shows("promise-disputed").hides("李秀英");
         assert_eq!(
-            count(town, "SELECT COUNT(*) FROM entry WHERE county_id = $1 AND noun = 'promise' AND verb <> 'create' AND actor IS NULL"),
+            count(
+                town,
+                "SELECT COUNT(*) FROM entry WHERE county_id = $1 AND noun = 'promise' AND verb <> 'create' AND actor IS NULL"
+            ),
             2
         );
     });

@@ -392,3 +392,16 @@ fn an_answer_before_the_review_publishes_no_word_of_a_proposal() {
         assert_eq!(town.verify().problems, []);
     });
 }
+
+#[test]
+fn a_refused_proposal_shows_the_reason_and_its_matter() {
+    on_both(|town| {
+        let people = households(town, 1);
+        let (slip, page) = shown(town, &proposal_form(&people[0], "", "塘边栽树"));
+        let need = crate::need::row(town, civic::lifecycle::code::ReceiptCode::parse(&slip[3..15]).unwrap());
+
+        let form = crate::need_work::outcome_form(&committee(town), &need).set("outcome", "refused");
+        form.set("own_affair", "0").set("reply", "树根会把坎撑裂").send().is(303);
+        town.visitor().get(&page).ok().says("树根会把坎撑裂").open("/m/{number}").ok().shows("status-declined");
+    });
+}

@@ -47,7 +47,7 @@ pub fn at_county(town: &Town, spoken: NeedId) -> NeedId {
     })
 }
 
-fn assign(town: &Town, place: PlaceId, category: Category, office: OrganisationId) {
+pub fn assign(town: &Town, place: PlaceId, category: Category, office: OrganisationId) {
     town.deed(move |deed| remit::upsert_routing_rule(deed, place, category, Some(office)));
 }
 
@@ -342,7 +342,7 @@ fn a_fault_goes_to_its_office_and_a_missed_repair_climbs() {
         assert_eq!((climbs_on(town, "04-22"), climbs_on(town, "04-23")), (0, 1));
         let page = town.staff(StaffRole::Township, town.township).get(&fault).is(303).follow().ok();
         page.form_ending("/answer").set("outcome", "mended").set("answer", "补好了。").send().is(303);
-        town.visitor().get(&report).ok().says("修好了").says("养护站答复了").says("乡镇答复了");
+        town.visitor().get(&report).ok().says("修好了").says("养护站答复了").says("乡镇报告已修好");
     });
 }
 

@@ -186,7 +186,7 @@ impl<'t> Road<'t> {
             .shows("summary-confirmed")
             .says("受益的是塘边12户")
             .omits("stage-later");
-        self.public(HOME).click("办好了1件").ok().says("塘边要修");
+        self.public(HOME).click("已办结1件").ok().says("塘边要修");
         self.public("/p/429990101201/overview").says("全部1件");
         self.public(&format!("{HOME}/week")).shows("status-completed");
         self.public(&format!("{HOME}/stages/decide")).hides("塘边要修");

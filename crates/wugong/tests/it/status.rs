@@ -37,16 +37,16 @@ fn in_the_demo_an_open_status_waits_and_an_ended_one_owes_nothing() {
     }
 }
 
-fn raise(town: &Town, words: &str) -> Need {
+pub fn raise(town: &Town, words: &str) -> Need {
     let form = town.visitor().get("/need?at=429990101201-H01").ok().need_form();
     crate::need::row(town, crate::need::code_of(&form.set("what", words).send().is(303)))
 }
 
-fn slip(town: &Town, need: &Need) -> Page {
+pub fn slip(town: &Town, need: &Need) -> Page {
     town.visitor().get(&format!("/s/{}", need.code.to_digit_string())).ok()
 }
 
-fn promise(clerk: &Visitor, need: &Need, title: &str, due: &str) {
+pub fn promise(clerk: &Visitor, need: &Need, title: &str, due: &str) {
     taking_up(clerk, need, title, title).set("outcome", "do").set("due", due).send().is(303);
 }
 
@@ -62,7 +62,7 @@ fn list_promises(town: &Town) -> Vec<String> {
     town.read(move |tx| tx.fetch_all::<(String,)>(sql, &[])).into_iter().map(|(promise,)| promise).collect()
 }
 
-fn open_report(town: &Town, who: &Visitor) -> Page {
+pub fn open_report(town: &Town, who: &Visitor) -> Page {
     let sql = "SELECT id FROM promise WHERE county_id = $1 AND state <> 'void' ORDER BY source DESC LIMIT 1";
     let (id,): (Uuid,) = town.read(move |tx| tx.fetch_one(sql, &[]));
     who.get(&format!("/promises/{}/done", civic::id::PromiseId::from(id))).ok()
@@ -93,6 +93,13 @@ fn a_job_takes_over_a_dated_yes_and_one_stop_ends_both() {
         arrange(&clerk, "清沟", "2026-04-30").send().is(303);
         assert_eq!(list_promises(town), ["job open 2026-04-20"]);
         expect_everywhere(town, &clerk, &need, "办理中（共建）", "in_progress");
+        crate::status_surfaces::check_surfaces(
+            &[town.visitor(), clerk.clone()],
+            "429990101201",
+            "ZX-2026-001",
+            "塘边的沟堵了",
+            "办理中（共建）",
+        );
         town.visitor().get(MATTER).says("完成时限：4月20日");
         clerk.get("/work").ok().says("办理中（共建）");
 
@@ -157,6 +164,19 @@ fn merged_matters_keep_one_promise_with_the_earlier_day() {
 }
 
 #[test]
+fn a_need_that_is_merged_in_on_the_day_of_completion_opens_the_matter_again() {
+    on_both(|town| {
+        let (clerk, first) = (town.staff(StaffRole::Committee, town.village), raise(town, "塘边的沟堵了"));
+        promise(&clerk, &first, "塘边的沟堵了", "2026-04-20");
+        open_report(town, &clerk).form_ending("/done").set("note", "清过了").send().is(303);
+
+        let second = raise(town, "沟里的水还是不走");
+        page_of(&clerk, &second).ok().form_ending("/merge").set("number", "ZX-2026-001").send().is(303);
+        slip(town, &second).shows("status-in_progress").shows("caveat-raised_again").omits("need-slip-done");
+    });
+}
+
+#[test]
 fn a_residents_no_stands_beside_the_status_everywhere() {
     on_both(|town| {
         let (clerk, need) = (town.staff(StaffRole::Committee, town.village), raise(town, "塘边的沟堵了"));
@@ -172,7 +192,13 @@ fn a_residents_no_stands_beside_the_status_everywhere() {
 
         report();
         expect_everywhere(town, &clerk, &need, "已办结，有异议", "completed");
-        town.visitor().get(&format!("{VILLAGE}/results")).ok().says("已办结，有异议");
+        crate::status_surfaces::check_surfaces(
+            &[town.visitor(), clerk.clone()],
+            "429990101201",
+            "ZX-2026-001",
+            "塘边的沟堵了",
+            "已办结，有异议",
+        );
         town.visitor().get("/api/v1/matters").says("\"caveat\":\"disputed\"");
     });
 }
@@ -193,6 +219,7 @@ fn a_discussion_promises_only_a_talk_and_can_end_without_work() {
         let ending = clerk.get(MATTER).ok().open("/m/{number}/end").ok().form_ending("/end");
         ending.set("reason", "大家都不想包").send().is(303).follow().says("大家都不想包");
         expect_everywhere(town, &clerk, &need, "已终止", "stopped");
+        slip(town, &need).says("大家都不想包").omits("follow-up-offer-text");
         clerk.get("/work").ok().omits("work-kind-matter_talk");
     });
 }
@@ -203,6 +230,7 @@ fn a_need_that_was_passed_on_stays_open_and_is_never_late() {
         let (clerk, need) = (town.staff(StaffRole::Committee, town.village), raise(town, "水压太小"));
         page_of(&clerk, &need).ok().form_ending("/pass-on").set("referred_to", "镇水厂").send().is(303);
 
+        crate::proposal::pass_night(town);
         town.at("2026-07-01 9:00");
         let clerk = town.staff(StaffRole::Committee, town.village);
         slip(town, &need).shows("status-referred").says("镇水厂").omits("days-over");
@@ -229,6 +257,23 @@ fn a_changed_keeper_gets_the_faults() {
 
         name_keeper("村委会");
         report("路面裂了").hides("柳塆理事会");
+    });
+}
+
+#[test]
+fn a_faults_slip_tells_its_answers_apart() {
+    on_both(|town| {
+        let (office, _) = town.office("养护站", town.township);
+        crate::referral::assign(town, town.township, civic::lifecycle::matter::Category::Road, office);
+        let (clerk, facility) = crate::manage::old(town);
+        let slip = crate::manage::report(&town.visitor(), &facility, "井盖坏了");
+        let fault = crate::manage::fault(&clerk, &facility);
+        let open_form = |end| clerk.get(&fault).ok().form_ending(end);
+
+        open_form("/answer").set("answer", "周三来换。").set("promised", "2026-04-15").send().is(303);
+        open_form("/answer").set("answer", "改到周五。").set("promised", "2026-04-17").send().is(303);
+        open_form("/mend").set("answer", "换好了。").send().is(303);
+        town.visitor().get(&slip).ok().says("村委会答复了").says("村委会更新了处理安排").says("村委会报告已修好");
     });
 }
 

@@ -56,8 +56,14 @@ fn late(town: &Town) -> i64 {
     Worker::new(town.app.clone()).recompute_overview_totals().unwrap();
     let township = town.township;
     let today = town.today();
-    let all =
-        town.read(move |tx| store::overview::load_totals_by_place(tx, township, false, Period::of_running_year(today)));
+    let query = store::overview::TotalsQuery {
+        root: town.root,
+        place: township,
+        level: civic::people::place::PlaceLevel::Township,
+        period: Period::of_running_year(today),
+        today,
+    };
+    let all = town.read(move |tx| store::overview::load_totals(tx, query, store::overview::FigureSet::Export));
     [Measure::LateDuties, Measure::LatePrivateDuties]
         .into_iter()
         .filter_map(|what| all.get(&town.village)?.month_end_snapshot(today, what))

@@ -58,6 +58,7 @@ fn breaches(migrations: &[(u32, &str)], markdown: &str) -> Vec<String> {
     let tables: Vec<(bool, Table)> = migrations
         .iter()
         .flat_map(|(number, sql)| with_added(sql).into_iter().map(|table| (*number > RELEASED, table)))
+        .filter(|(_, table)| !crate::sql::is_dropped(table))
         .collect();
     let personal: BTreeSet<&String> =
         tables.iter().filter(|(_, table)| is_about_a_person(table)).map(|(_, table)| &table.name).collect();

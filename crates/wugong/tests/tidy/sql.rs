@@ -96,6 +96,13 @@ pub fn with_added(sql: &str) -> Vec<Table> {
     tables(sql).into_iter().chain(added(sql)).collect()
 }
 
+/// Whether a later migration drops the table.
+pub fn is_dropped(table: &Table) -> bool {
+    let snapshot = include_str!("../../../store/schema.sqlite.snap");
+    let drop = format!("DROP TABLE {};", table.name);
+    !snapshot.contains(&table.name) && crate::tree::texts(&["sql"]).any(|(_, sql)| sql.contains(&drop))
+}
+
 fn table(bare: &str, at: usize, after: usize) -> Option<Table> {
     let open = after + bare[after..].find('(')?;
     let name = unquoted(bare[after..open].split_whitespace().last()?);

@@ -184,7 +184,10 @@ const NOT_REMOVED: &[(&str, &str)] = &[
 #[test]
 fn a_removal_reaches_every_column_of_text_that_is_not_private() {
     let (reached, mut found) = (store::moderation::list_columns(), Vec::new());
-    for table in tree::texts(&["sql"]).flat_map(|(_, sql)| crate::sql::with_added(sql)) {
+    for table in tree::texts(&["sql"])
+        .flat_map(|(_, sql)| crate::sql::with_added(sql))
+        .filter(|table| !crate::sql::is_dropped(table))
+    {
         for (name, _) in table.columns.iter().filter(|(_, definition)| definition.starts_with("TEXT")) {
             let (column, end) =
                 (format!("{}.{name}", table.name), format!("*{}", name.rsplit('_').next().unwrap_or(name)));

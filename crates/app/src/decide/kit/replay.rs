@@ -101,6 +101,16 @@ fn open_or_create_meeting(
 ) -> Result<Meeting> {
     let opening = &merged.opening;
     match &loaded.ground.meeting {
+        // Its points become promises of the day on which it was held.
+        Some(talk)
+            if !merged.as_talk
+                && talk.state == MeetingState::Convened
+                && talk.sort.informal_format().is_some()
+                && talk.held_on > Some(day)
+                && day <= uow.today =>
+        {
+            Ok(uow.update(&Meeting { held_on: Some(day), ..talk.clone() }, AuditVerb::Change)?)
+        }
         Some(held) if !merged.as_talk => {
             let called =
                 held.held_on.filter(|_| held.state == MeetingState::Convened && held.sort.deciding_body().is_some());

@@ -40,7 +40,14 @@ pub fn open_questionnaire(
         (draft, Vec::new())
     } else {
         let max = limit.map_or(SURVEYS_PER_QUARTER_MAX, |ruled| ruled.value);
-        let roll = survey::load_roll(uow.tx, draft.place, quarter_bounds(draft.from), max, uow.today)?;
+        let roll = survey::load_roll(
+            uow.tx,
+            draft.place,
+            &draft.details.chosen_villages,
+            quarter_bounds(draft.from),
+            max,
+            uow.today,
+        )?;
         // A result from the smaller half would not describe the place.
         if roll.spared > roll.households.values().map(Vec::len).sum() {
             return Err(Error::refused(&SurveyRefusal::AskedEnough {

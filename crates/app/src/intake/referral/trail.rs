@@ -10,6 +10,7 @@ use civic::intake::need::{Need, NeedEntryPoint, NeedState};
 use civic::intake::referral::{HandlingParty, ReferralStep, ReferralStepKind};
 use civic::lifecycle::matter::Matter;
 use civic::manage::inspection::Inspection;
+use civic::manage::inspection::InspectionState;
 use civic::people::organisation::Organisation;
 use civic::time::Day;
 use civic::token::StrEnum;
@@ -30,6 +31,8 @@ pub struct ReferralHistory {
     open311: Open311History,
     /// The path that serves the steps' photos. Public pages have none.
     photo_path: Option<String>,
+    /// `None` for a need.
+    fault_state: Option<InspectionState>,
 }
 
 #[derive(Template)]
@@ -101,7 +104,7 @@ impl ReferralHistory {
 
     /// Loads the routing history shown to the fault's reporter and the handlers.
     pub fn load_for_fault(tx: &mut Tx<'_>, fault: &Inspection) -> Result<Self> {
-        Self::load(tx, fault.id.uuid(), fault.is_open())
+        Ok(Self { fault_state: Some(fault.state), ..Self::load(tx, fault.id.uuid(), fault.is_open())? })
     }
 
     /// Drops the referral reasons that were given before the matter became public.
@@ -181,6 +184,20 @@ impl ReferralHistory {
         self.responsible_office().map(|office| w.t1("referral-lies", "who", &office.name))
     }
 
+    /// A fault is answered when its repair is arranged, each time that this changes, and when it is mended.
+    fn find_step_key(&self, step: &ReferralStep) -> String {
+        let mut answers =
+            self.steps.iter().filter(|other| other.step == ReferralStepKind::Answered).map(|other| other.nth);
+        let is_first = answers.clone().next() == Some(step.nth);
+        let is_last = answers.next_back() == Some(step.nth);
+
+        match (step.step, self.fault_state) {
+            (ReferralStepKind::Answered, Some(InspectionState::Mended)) if is_last => "referral-say-mended".to_owned(),
+            (ReferralStepKind::Answered, Some(_)) if !is_first => "referral-say-answered-again".to_owned(),
+            (kind, _) => format!("referral-say-{}", kind.as_str()),
+        }
+    }
+
     fn build_step_view(&self, step: &ReferralStep, w: &Locale, today: Day) -> ReferralStepView {
         let to = match (step.step, self.find_office(step.organisation)) {
             (ReferralStepKind::Climbed, _) => w.enum_label(step.rung),
@@ -189,13 +206,7 @@ impl ReferralHistory {
         };
         ReferralStepView {
             day: w.format_day(&step.day, &today),
-            say: w.t2(
-                &format!("referral-say-{}", step.step.as_str()),
-                "from",
-                self.handling_body_name(step.from, w),
-                "to",
-                to,
-            ),
+            say: w.t2(&self.find_step_key(step), "from", self.handling_body_name(step.from, w), "to", to),
             reason: step.reason.clone().map(|text| {
                 if step.step == ReferralStepKind::Handed { w.t1("matter-reason", "text", text) } else { text }
             }),

@@ -1,7 +1,9 @@
 //! The report's tables. Each ends at `ANNEX_ROWS_MAX` rows, which bounds the report's memory.
 
 use super::{Writer, format_figure_url};
+use crate::lifecycle::matter::format_status;
 use crate::programme::report::{self, format_record_title};
+use crate::small_counts::too_few_responses_label;
 use crate::{Locale, Result};
 use Measure as F;
 use civic::build::project::{FundingSourceKind, ProjectState};
@@ -156,7 +158,7 @@ impl Writer<'_, '_> {
     pub fn compose_needs(&mut self, mut rows: Vec<Vec<String>>) -> Result<AnnexTable> {
         let room = ANNEX_ROWS_MAX.saturating_sub(u32::try_from(rows.len()).unwrap_or(0));
         for record in self.list_records(F::Matters, room)? {
-            let state = self.w.t(&format!("annual-matter-{}", record.detail));
+            let state = record.find_status(F::Matters).map(|status| format_status(status, self.w)).unwrap_or_default();
             rows.push(vec![self.quote_title(F::Matters, &record)?, record.place_name, state]);
         }
 
@@ -197,7 +199,7 @@ impl Writer<'_, '_> {
     pub fn compose_satisfaction(&mut self) -> Result<AnnexTable> {
         let mut rows = Vec::new();
         for record in self.list_records(F::Satisfaction, ANNEX_ROWS_MAX)? {
-            let answers = describe_satisfaction(&record, self.w).unwrap_or_default();
+            let answers = describe_satisfaction(&record, self.w).unwrap_or_else(|| too_few_responses_label(self.w));
             rows.push(vec![self.quote_title(F::Satisfaction, &record)?, answers]);
         }
 
@@ -216,9 +218,9 @@ impl Writer<'_, '_> {
 
         let mut rows = Vec::new();
         let mut links = Vec::new();
-        for counted in
-            measures.filter_map(|measure| self.report.figures.iter().find(|counted| counted.figure == *measure))
-        {
+        let figures =
+            measures.filter_map(|measure| self.report.figures.iter().find(|counted| counted.figure == *measure));
+        for counted in figures.filter(|counted| counted.n != 0 || counted.before != 0) {
             let measure = counted.figure;
             let name =
                 w.try_translate(&format!("annual-row-{}", measure.as_str())).unwrap_or_else(|| w.enum_label(measure));

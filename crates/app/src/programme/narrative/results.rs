@@ -118,7 +118,8 @@ impl Writer<'_, '_> {
             Caveat::SupervisionsNo => self.w.t("annual-no-supervision"),
             Caveat::Rectification => self.w.t("annual-no-rectification"),
             Caveat::Objection => self.w.t("annual-no-objection"),
-            Caveat::ResolutionVoid | Caveat::RaisedAgain => self.w.enum_label(caveat.word()),
+            Caveat::ResolutionVoid => self.w.t("annual-no-resolution"),
+            Caveat::RaisedAgain => self.w.t("annual-no-raised-again"),
         });
         self.sentence(clause.as_slice())
     }

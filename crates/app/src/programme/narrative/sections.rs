@@ -90,9 +90,13 @@ impl Writer<'_, '_> {
         let effects = match self.report.count(M::Results) {
             n if n > 0 && self.report.organisation.is_some() => {
                 let spent = Fen::new(self.report.count(M::Spent));
-                [self.w.t1("annual-deed-result", "n", n), self.tell_money("annual-spent-by-all", spent)]
+                [
+                    self.w.t1("annual-deed-result", "n", n),
+                    self.clause(M::ConfirmedResults),
+                    self.tell_money("annual-spent-by-all", spent),
+                ]
             }
-            _ => [self.clause(M::Results), self.clause(M::Spent)],
+            _ => [M::Results, M::ConfirmedResults, M::Spent].map(|measure| self.clause(measure)),
         };
         if programmes.is_empty() && effects.iter().all(String::is_empty) {
             return Ok(String::new());
@@ -183,7 +187,7 @@ impl Writer<'_, '_> {
             frequent.map(|(name, n)| self.w.t2("annual-subject-count", "name", name, "n", n)).collect();
         let most = subjects.first().map(|_| self.w.t1("annual-subjects-most", "list", self.w.join_names(&subjects)));
 
-        self.tell("annual-lead-needs", &[M::Matters, M::MattersAnswered]) + &self.sentence(most.as_slice())
+        self.tell("annual-lead-needs", &[M::Needs, M::Matters, M::MattersAnswered]) + &self.sentence(most.as_slice())
     }
 
     fn tell_deciding(&mut self) -> Result<Vec<Paragraph>> {

@@ -6,6 +6,7 @@ talk-form-council = council
 talk-form-hearing = hearing
 talk-form-forum = forum
 talk-new = Record a neighbourhood meeting
+talk-held-already = Held already? Enter its notes
 talk-new-hint = No roll and no vote: only what people said, who takes it, and by when.
 talk-day = On which day
 talk-form-field = What kind

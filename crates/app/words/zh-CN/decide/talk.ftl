@@ -6,6 +6,7 @@ talk-form-council = 议事会
 talk-form-hearing = 听证会
 talk-form-forum = 恳谈会
 talk-new = 记录屋场会
+talk-held-already = 已经开过了：记录屋场会
 talk-new-hint = 不点名，不表决，只记录发言内容、承办人和完成期限。
 talk-day = 日期
 talk-form-field = 会议类型

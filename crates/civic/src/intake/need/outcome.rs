@@ -169,4 +169,10 @@ impl Need {
 
         Ok((Self { referred_to: Some(body), owner: Some(by), due, ..need }, own))
     }
+
+    /// Whether it came before its county adopted a deadline. One that was passed on has none on purpose.
+    pub fn lacks_deadline(&self) -> bool {
+        let is_passed_on = self.referred_to.is_some() && !self.is_public() && !self.is_confidential();
+        self.is_open() && self.due.is_none() && !is_passed_on
+    }
 }

@@ -59,8 +59,22 @@ pub fn count_max_surveys_per_household(tx: &mut Tx<'_>, place: PlaceId, period: 
 }
 
 /// Loads a place's households by the places one level below, without those that `limit` surveys of the period already ask.
-pub fn load_roll(tx: &mut Tx<'_>, within: PlaceId, period: (Day, Day), limit: u16, today: Day) -> Result<SurveyRoll> {
-    let (own, children) = (tx.get(within)?, place::list_children_including_ended(tx, within)?);
+/// With `chosen` villages, it loads only theirs, by village.
+pub fn load_roll(
+    tx: &mut Tx<'_>,
+    within: PlaceId,
+    chosen: &[PlaceId],
+    period: (Day, Day),
+    limit: u16,
+    today: Day,
+) -> Result<SurveyRoll> {
+    let own = tx.get(within)?;
+    let parts = if chosen.is_empty() {
+        place::list_children_including_ended(tx, within)?
+    } else {
+        chosen.iter().map(|id| tx.get(*id)).collect::<Result<_>>()?
+    };
+
     let (surveyed, asked) = (list_surveyed_places(tx, within, period)?, count_times_asked(tx, within, period)?);
     let rows: Vec<(HouseholdId, Uuid, Option<Uuid>, Option<Uuid>)> = tx.fetch_all(
         sql!("SELECT h.id, p.id, p.village_id, p.township_id FROM place p CROSS JOIN household h
@@ -72,11 +86,13 @@ pub fn load_roll(tx: &mut Tx<'_>, within: PlaceId, period: (Day, Day), limit: u1
     let mut roll = SurveyRoll::default();
     for (id, home, village, township) in rows {
         let path = [Some(home), village, township];
+        let part = parts.iter().find(|part| path.contains(&Some(part.id.uuid())));
+        let Some(part) = part.or(chosen.is_empty().then_some(&own)) else { continue };
+
         if count_reaching(&surveyed, path) + asked.get(&id).unwrap_or(&0) >= limit.into() {
             roll.spared += 1;
             continue;
         }
-        let part = children.iter().find(|child| path.contains(&Some(child.id.uuid()))).unwrap_or(&own);
         roll.names.entry(part.code.to_string()).or_insert_with(|| part.name.clone());
         roll.households.entry(part.code.to_string()).or_default().push(id);
     }

@@ -47,10 +47,11 @@ fn build_item(one: &Resource, party: &str, ctx: &RequestContext) -> ListItemLink
 fn build_resource_row(listed: &ListedResource, w: &Locale) -> BoardRow {
     let resource = &listed.one;
     BoardRow {
-        side: resource.side.as_str(),
+        // A want that is met stands only in the whole list.
+        side: if resource.is_met() { "" } else { resource.side.as_str() },
         href: format!("/offers/{}", resource.id),
         title: describe_resource(resource.trade, resource.units, resource.description.as_deref(), w),
-        kind: w.enum_label(resource.side),
+        kind: if resource.is_met() { w.t("resource-met") } else { w.enum_label(resource.side) },
         party: describe_party(listed, w),
         agreed: (resource.agreed > 0).then(|| format_units(resource.trade, resource.agreed, w)),
         until: Some(resource.until),

@@ -151,7 +151,12 @@ fn build_page(tx: &mut Tx<'_>, ctx: &RequestContext, id: ResourceId, form: FormS
     };
 
     let mut record = Record::new(w.t2("resource-title", "side", w.enum_label(one.side), "what", what), &w);
-    record.set_state(w.t(if is_open { "resource-running" } else { "resource-ended" }), TagKind::open_if(is_open));
+    let state = match (one.is_met(), is_open) {
+        (true, _) => "resource-met",
+        (false, true) => "resource-running",
+        (false, false) => "resource-ended",
+    };
+    record.set_state(w.t(state), TagKind::open_if(is_open && !one.is_met()));
     record.related.extend(party_href.map(|href| Link::new(href, &party)));
     record.add_fact("column-party", party);
     record.add_fact("column-agreed", (one.agreed > 0).then(|| format_units(one.trade, one.agreed, &w)));

@@ -99,6 +99,9 @@ pub(super) async fn list_brands(ctx: RequestContext, asked: FormState) -> Result
     .await?;
     let own = ancestors.first().ok_or(Error::NotFound)?;
     let here = Address::new("/brands").with("at", own.code);
+    if page > total.div_ceil(CARDS_PER_PAGE).max(1) {
+        return Ok(web::redirect_see_other(&here.href()));
+    }
 
     Page(GalleryPage {
         layout: PageLayout::for_place(&ctx, &ancestors).with_office_style(),

@@ -60,6 +60,26 @@ fn list_whole_areas(data: &SurveyData) -> Vec<RoundArea> {
     (0..options.len().max(1)).map(build).collect()
 }
 
+/// An area that lies in one village gives its sheets that village, as if the village had typed them.
+async fn list_host_areas(ctx: &RequestContext, data: &SurveyData) -> Result<Vec<RoundArea>> {
+    let mut areas = list_whole_areas(data);
+    if data.survey.details.villages.is_empty() {
+        return Ok(areas);
+    }
+
+    let id = data.survey.id;
+    let within = data.survey.place;
+    let asked = ctx.read_transaction(move |tx| Ok(survey::list_asked_places(tx, id, within)?)).await?;
+    for parts in asked.chunk_by(|part, next| part.area == next.area) {
+        if let [only] = parts
+            && let Some(area) = areas.get_mut(only.area)
+        {
+            area.origin.village = data.survey.find_invited_village(only.village.as_slice());
+        }
+    }
+    Ok(areas)
+}
+
 /// `path` begins with the helper's place.
 async fn list_own_areas(ctx: &RequestContext, data: &SurveyData, path: &[PlaceId]) -> Result<Vec<RoundArea>> {
     let id = data.survey.id;
@@ -124,7 +144,7 @@ pub(super) async fn load_for_collector(ctx: &RequestContext, id: &str) -> Result
     let path = if data.is_hosted_by(ctx) { None } else { find_own_path(ctx, one).await? };
     let Some(path) = path.as_deref() else {
         let role = data.authorise_only(ctx, one.host, one.organisation)?;
-        let round = Round { areas: list_whole_areas(&data), is_host: true, role };
+        let round = Round { areas: list_host_areas(ctx, &data).await?, is_host: true, role };
         return Ok((data, round));
     };
 

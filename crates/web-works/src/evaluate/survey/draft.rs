@@ -13,6 +13,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::evaluate::survey::SamplingFrame;
 use civic::id::PlaceId;
+use civic::people::place::{Place, find_village};
 use civic::record::AuditVerb;
 use civic::refusal::TextFieldError;
 use civic::rules::ValueWithRuleRef;
@@ -28,6 +29,7 @@ use web::parts::matter::parse_date_fields;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 pub(super) const SAMPLE_SIZE_MAX: u32 = 9_999_999;
+const OFFERED_VILLAGES_MAX: u32 = 2_000;
 
 #[derive(Template)]
 #[template(path = "evaluate/survey/paste.html")]
@@ -160,6 +162,18 @@ pub(super) struct DraftPage {
     summary: String,
     coverages: Vec<(String, String)>,
     advice: String,
+    villages: Vec<(String, String)>,
+}
+
+/// The villages among which a survey of a township or a county can choose.
+async fn list_villages(ctx: &RequestContext, data: &SurveyData) -> Result<Vec<Place>> {
+    if find_village(&data.ancestors).is_some() {
+        return Ok(Vec::new());
+    }
+
+    let within = data.survey.place;
+    let today = ctx.today;
+    ctx.read_transaction(move |tx| Ok(place::list_villages(tx, within, today, "", OFFERED_VILLAGES_MAX)?)).await
 }
 
 async fn load_survey_limit(ctx: &RequestContext, data: &SurveyData) -> Result<Option<ValueWithRuleRef<u16>>> {
@@ -205,7 +219,10 @@ pub(super) async fn build_draft_page(
         ("from", today.plus_days(1).to_string()),
         ("until", today.plus_days(14).to_string()),
     ];
+    let villages = list_villages(ctx, data).await?;
+
     Ok(Page(DraftPage {
+        villages: villages.into_iter().map(|village| (village.id.to_string(), village.name)).collect(),
         readings: list_readings(details, &mut form, &w),
         layout: data.layout(ctx),
         form: presets.into_iter().fold(form, |form, (name, value)| {
@@ -271,8 +288,12 @@ pub(super) async fn open_survey(ctx: RequestContext, Path(id): Path<String>, mut
     };
     let (id, limit, method) =
         (data.survey.id, load_survey_limit(&ctx, &data).await?, form.value("lot_method").to_owned());
+    let offered = list_villages(&ctx, &data).await?.into_iter().map(|village| village.id);
+    let chosen: Vec<PlaceId> = offered.filter(|id| form.has_value("villages", &id.to_string())).collect();
+
     let written = idempotent_write(&ctx, role, &form, move |uow| {
-        let draft = uow.get(id)?.with_days(from, until, uow.today).refuse()?;
+        let mut draft = uow.get(id)?.with_days(from, until, uow.today).refuse()?;
+        draft.details.chosen_villages.clone_from(&chosen);
         open_questionnaire(uow, draft, size.map(|n| (n, method.as_str())), limit.as_ref())?;
         Ok(format!("/surveys/{id}"))
     })

@@ -67,6 +67,10 @@ pub(super) fn list_facts(data: &SurveyData, w: &Locale) -> Vec<(String, String)>
     if let Some(extension) = details.extension {
         add("restore-extended-label", describe_extension(extension, one.until, w));
     }
+    if !details.chosen_villages.is_empty() {
+        let areas: Vec<String> = data.list_area_options().into_iter().map(|(_, name)| name).collect();
+        add("survey-villages", w.join_names(&areas));
+    }
     if one.template.has_questionnaire() {
         add("survey-who", w.t2("survey-who-is", "n", one.invited, "frame", w.enum_label(one.frame)));
         add("survey-deleted", w.format_full_day(&one.delete_on));

@@ -69,7 +69,9 @@ pub(super) async fn list_figure_records(
 ) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let (loaded, _) = load_report(&ctx, &id).await?;
-    let figure = Measure::parse(&figure).filter(|measure| !measure.is_state_of_today()).ok_or(Error::NotFound)?;
+    let figure = Measure::parse(&figure)
+        .filter(|measure| Measure::list_reported().any(|reported| reported == *measure))
+        .ok_or(Error::NotFound)?;
     let after = Uuid::try_parse(asked.value("after")).ok();
 
     let query = ListQuery::parse(&asked).without_export();
@@ -100,6 +102,11 @@ pub(super) async fn list_figure_records(
         let note = if record.still_counts { String::new() } else { w.t("annual-changed-since") };
         Cell::new(format_record_title(figure, record, &w)).linked(format_record_url(figure, record)).with_note(note)
     });
+    if figure.lists_matters() {
+        list.add_column(Column::fact("column-state"), |record| {
+            record.find_status(figure).map(|status| app::lifecycle::matter::format_status(status, &w))
+        });
+    }
     list.add_column(Column::fact("column-place"), |record| record.place_name.clone());
     list.add_column(Column::fact("column-day"), |record| record.day);
     if figure.unit() != Unit::Count || list.rows().iter().any(|record| record.amount != 1) {

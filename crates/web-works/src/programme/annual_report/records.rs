@@ -21,22 +21,7 @@ pub fn format_record_url(figure: Measure, FigureRecord { page, number, .. }: &Fi
         F::Bases => format!("/bases/{page}"),
         F::Activities => format!("/activities/{page}/details"),
         F::Programmes | F::TasksDone | F::DroppedTasks | F::OpenTasks => format!("/programmes/{page}"),
-        F::Matters
-        | F::Results
-        | F::Failures
-        | F::Spent
-        | F::MattersAnswered
-        | F::MattersDecided
-        | F::MattersDone
-        | F::GivenMoney
-        | F::GivenLabour
-        | F::GivenThings
-        | F::LeviedMoney
-        | F::LeviedLabour
-        | F::Awards
-        | F::Jobs
-        | F::Waivers
-        | F::UnansweredNeeds => format!("/m/{number}"),
+        _ if figure.lists_matters() => format!("/m/{number}"),
         F::Talks | F::PanelAdvice | F::UnansweredAdvice | F::PanelDifferences => format!("/talks/{page}"),
         F::Proposals | F::ProposalsAdopted | F::WaitingProposals => format!("/ideas/{page}"),
         F::AdvisedOptions => format!("/m/{number}/options"),

@@ -15,13 +15,13 @@ use civic::id::MatterId;
 use civic::lifecycle::result::Outcome;
 use civic::people::activity::ActivityState;
 use civic::people::deed::{Deed, DeedKind};
+use civic::people::doer::Doer;
 use civic::people::organisation::{Organisation, OrganisationState};
 use civic::people::practice_base::PracticeBaseState;
 use civic::people::responsibility::{ResponsibilityRole, ResponsibilitySubjectKind};
-use civic::people::should_build::{
-    AssociationSnapshot, first_day_counted, is_active_association, is_existing_association,
-};
+use civic::people::should_build::{AssociationSnapshot, first_day_counted, is_active_association};
 use civic::people::standing::{Action, Visibility};
+use civic::programme::measure::Measure;
 use civic::programme::programme::{Programme, ProgrammeStep};
 use civic::rules::ActiveAssociationCriteria;
 use civic::steps::Steps;
@@ -35,8 +35,10 @@ use store::lifecycle::{matter, result};
 use store::people::organisation::{self, PlacedAssociation};
 use store::people::responsibility::{self, ResponsibilityWithOrganisation};
 use store::people::{activity, deed, place, practice_base};
+use store::programme::annual_report::count_figure;
 use store::programme::programme::{self, ListedTalk};
 use store::programme::work_plan::{self, TaskNames};
+use uuid::Uuid;
 use web::parts::deed::{
     build_base_leaflet, build_deed_figure, build_figure, build_leaflets, build_results_page, build_results_part,
     choose_shown_results, link_whole_list,
@@ -55,12 +57,15 @@ const BRANDS_SHOWN: usize = 8;
 const BRAND_LINE_CHARS_MAX: usize = 10;
 const COLUMNS_READ_MAX: u32 = 200;
 const BASES_READ_MAX: u32 = 200;
-const BRANCHES_LIST: &str = "branches";
+const TALKS_READ_MAX: u32 = 200;
 
 /// What the figures count. The board and its lists both read it.
 struct Work {
     associations: Vec<PlacedAssociation>,
-    /// What they did while the programme ran.
+    /// The organisations and places that take part.
+    participants: BTreeSet<Uuid>,
+    branch_count: i64,
+    /// What participants did, or what was done in a joined place, while the programme ran.
     deeds: Vec<Deed>,
     /// The associations that meet the county's conditions of effective coverage.
     active: Vec<Organisation>,
@@ -82,9 +87,15 @@ impl Work {
             None => association.state == OrganisationState::Running,
         };
         let active = associations.iter().map(|placed| &placed.listed.organisation).filter(is_active).cloned().collect();
-        deeds.retain(|deed| deed.falls_in(of.from, last_day));
 
-        // Its results are those of its own matters, and those in which an association had a part.
+        let participants = programme::list_participants(tx, of.id)?;
+        let is_own = |deed: &Deed| {
+            matches!(deed.doer, Doer::Organisation(id) if participants.contains(&id.uuid()))
+                || participants.contains(&deed.place.uuid())
+        };
+        deeds.retain(|deed| deed.falls_in(of.from, last_day) && is_own(deed));
+
+        // Its results are those of its own matters, and those in which a participant had a part.
         let matters = programme::list_matters(tx, of)?;
         let list_ended = |outcome: Outcome, kind: DeedKind| {
             let own =
@@ -97,18 +108,15 @@ impl Work {
         let done = list_ended(Outcome::Done, DeedKind::Result);
         let failed = list_ended(Outcome::Failed, DeedKind::Failure);
 
-        Ok(Self { associations, deeds, active, done, failed })
-    }
-
-    fn list_branches(&self) -> impl Iterator<Item = &PlacedAssociation> {
-        self.associations.iter().filter(|placed| {
-            placed.listed.organisation.branch && is_existing_association(placed.listed.organisation.state)
-        })
+        let branch_count = count_figure(tx, Measure::Branches, of.place.uuid(), today, today)?;
+        Ok(Self { associations, participants, branch_count, deeds, active, done, failed })
     }
 
     /// Such as 知联会、新联会分会. With more kinds the names would not fit.
     fn name_branches(&self, w: &Locale) -> String {
-        let kinds: BTreeSet<_> = self.list_branches().map(|placed| placed.listed.organisation.kind).collect();
+        let branches =
+            self.associations.iter().map(|placed| &placed.listed.organisation).filter(|association| association.branch);
+        let kinds: BTreeSet<_> = branches.map(|branch| branch.kind).collect();
         let names: Vec<_> = kinds.into_iter().map(|kind| name_kind(kind, w)).collect();
 
         if (1..=2).contains(&names.len()) {
@@ -118,15 +126,16 @@ impl Work {
         }
     }
 
-    fn build_figures(&self, here: &str, w: &Locale) -> Vec<Figure> {
+    fn build_figures(&self, here: &str, place_code: &str, w: &Locale) -> Vec<Figure> {
         vec![
-            build_figure(
-                here,
-                BRANCHES_LIST,
-                self.name_branches(w),
-                self.list_branches().count(),
-                w.t("board-unit-organisations"),
-            ),
+            Figure {
+                label: self.name_branches(w),
+                value: self.branch_count.to_string(),
+                unit: w.t("board-unit-organisations"),
+                href: Some(format!("/p/{place_code}/figures/{}", Measure::Branches.as_str())),
+                listed: Some(self.branch_count),
+                note: None,
+            },
             build_deed_figure(here, &self.deeds, DeedKind::Talk, w),
             build_deed_figure(here, &self.deeds, DeedKind::Match, w),
             build_figure(
@@ -183,17 +192,6 @@ async fn show_list(
         }
         Some(kind) => list(w.enum_label(kind))
             .into_leaflets_page(layout, build_leaflets(&work.deeds, Some(kind), &w, ctx.today))?,
-        None if name == BRANCHES_LIST => {
-            let build = |PlacedAssociation { listed, .. }: &PlacedAssociation| {
-                Leaflet::new(
-                    format!("/organisations/{}", listed.organisation.id),
-                    listed.organisation.name.clone(),
-                    LeafletFace::Plain,
-                )
-                .with_line([listed.place_name.clone(), w.enum_label(listed.organisation.state)])
-            };
-            list(work.name_branches(&w)).into_leaflets_page(layout, work.list_branches().map(build).collect())?
-        }
         None => return Err(Error::NotFound),
     };
     Page(page).render_ok()
@@ -221,7 +219,7 @@ async fn show_board(ctx: &RequestContext, loaded: &ProgrammeWithPlace, work: &Wo
 
     let board = Board {
         head: build_head(ctx, loaded, &matrix),
-        figures: work.build_figures(&format!("/programmes/{id}"), &w),
+        figures: work.build_figures(&format!("/programmes/{id}"), &loaded.place_code().to_string(), &w),
         jump_label: w.t("board-jump-label"),
         parts: parts.into_iter().flatten().collect(),
     };
@@ -385,13 +383,18 @@ async fn load_talks(ctx: &RequestContext, of: &Programme, work: &Work) -> Result
     let own = of.clone();
     let today = ctx.today;
     let coming =
-        ctx.read_transaction(move |tx| Ok(programme::list_coming_talks(tx, &own, today, LEAFLETS_SHOWN)?)).await?;
+        ctx.read_transaction(move |tx| Ok(programme::list_coming_talks(tx, &own, today, TALKS_READ_MAX)?)).await?;
 
     let w = ctx.locale();
     let held = build_leaflets(&work.deeds, Some(DeedKind::Talk), &w, today);
     let held_count = held.len();
+    let is_own = |listed: &&ListedTalk| {
+        let host = listed.talk.organisation.map(|id| id.uuid());
+        host.into_iter().chain([listed.talk.place.uuid()]).any(|id| work.participants.contains(&id))
+    };
     let rows: Vec<_> = coming
         .iter()
+        .filter(is_own)
         .filter_map(|listed| build_coming_talk(listed, &w))
         .chain(held)
         .take(to_length(LEAFLETS_SHOWN))
@@ -416,6 +419,9 @@ async fn load_bases(ctx: &RequestContext, loaded: &ProgrammeWithPlace, work: &Wo
     let mut bases =
         ctx.read_transaction(move |tx| Ok(practice_base::list_within(tx, at, None, BASES_READ_MAX)?)).await?;
     bases.retain(|listed| listed.base.state != PracticeBaseState::Ended && listed.base.since <= last_day);
+    bases.retain(|listed| {
+        [listed.base.host.uuid(), listed.base.place.uuid()].iter().any(|id| work.participants.contains(id))
+    });
     bases.sort_by_key(|listed| listed.base.state != PracticeBaseState::Running);
 
     let w = ctx.locale();
@@ -464,9 +470,12 @@ async fn load_galleries(ctx: &RequestContext, loaded: &ProgrammeWithPlace, work:
     let own = loaded.noun.clone();
     let today = ctx.today;
     let shown = choose_shown_results(&work.done, &work.failed);
+    let participants = work.participants.clone();
     let (brands, results, photos) = ctx
         .read_transaction(move |tx| {
-            let brands = choose_brands(survey::list_brands(tx, own.place)?, &own, today);
+            let mut brands = survey::list_brands(tx, own.place)?;
+            brands.retain(|brand| participants.contains(&brand.place.uuid()));
+            let brands = choose_brands(brands, &own, today);
             let results = result::load_by_ids(tx, &shown)?;
 
             let pictured: Vec<_> = brands.iter().filter_map(|brand| brand.evidence.first().copied()).collect();

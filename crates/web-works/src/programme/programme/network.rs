@@ -7,7 +7,6 @@ use askama::Template;
 use civic::id::PlaceId;
 use civic::people::organisation::{Organisation, OrganisationKind, OrganisationState};
 use civic::people::place::{Place, PlaceLevel};
-use civic::people::should_build::is_existing_association;
 use civic::token::StrEnum;
 use store::people::organisation::PlacedAssociation;
 use web::pattern::Link;
@@ -18,6 +17,7 @@ const COLUMNS_MAX: usize = 9;
 /// Of several organisations in one place, the knot shows the one that has come furthest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Progress {
+    /// Also one that has paused, which `Measure::Branches` leaves out too.
     Preparing,
     Established,
     Active,
@@ -93,7 +93,9 @@ impl NetworkInput<'_> {
 
     fn find_progress(&self, association: &Organisation) -> Progress {
         match association.state {
-            OrganisationState::Preparing => Progress::Preparing,
+            OrganisationState::Preparing | OrganisationState::Dormant | OrganisationState::Dissolved => {
+                Progress::Preparing
+            }
             _ if (self.is_active)(association) => Progress::Active,
             _ => Progress::Established,
         }
@@ -122,7 +124,7 @@ impl NetworkInput<'_> {
         let existing: Vec<_> = self
             .list_of_kind(kind)
             .map(|placed| &placed.listed.organisation)
-            .filter(|association| is_existing_association(association.state))
+            .filter(|association| self.find_progress(association) != Progress::Preparing)
             .collect();
 
         match existing.iter().filter(|association| association.branch).count() {

@@ -138,8 +138,13 @@ fn live_quarter(signing: SigningWay) -> Village {
 
     let desk = village.employ(Clerk, Needs).open("/work?tab=all&who=me");
     let owed = ["/needs/", "/promises/", "/bills/", "/doorstep/", "/hang-out"];
-    let left: Vec<_> = desk.links("").into_iter().filter(|link| owed.iter().any(|part| link.contains(part))).collect();
-    assert_eq!(left, [""; 0], "{}", desk.text());
+    let left: std::collections::BTreeSet<_> =
+        desk.links("").into_iter().filter(|link| owed.iter().any(|part| link.contains(part))).collect();
+    assert_eq!(left.len(), 1, "only the need that was passed on: {}", desk.text());
+    desk.says("手机信号太差").shows("status-referred");
+
+    let needs = crate::overview::read_figure(&village.town.visitor(), "/p/429990101201/overview", "figures/needs");
+    assert_eq!(needs, Some(26));
     village
 }
 

@@ -39,6 +39,7 @@ impl Run {
     }
 
     fn check_pages_agree(&mut self) {
+        self.check_statuses();
         self.check_resolutions();
         self.check_projects();
         self.check_levies_and_bills();
@@ -59,6 +60,24 @@ impl Run {
         let known = self.query::<(Uuid,)>(sql).len();
         if usize::try_from(counted) != Ok(known) {
             self.report(format!("the report disagrees on {figure:?}"), format!("{counted} instead of {known}"));
+        }
+    }
+
+    fn check_statuses(&mut self) {
+        let zh = self.town.app.locale(app::Lang::Zh);
+        let list = self.read(&format!("/p/{}/matters", self.find_village_code()));
+        let matters: Vec<(Uuid, String, String)> = self.query(
+            "SELECT id, number, phase || ',' || COALESCE(caveat, '') || ',' || COALESCE(open_stage, '') FROM matter
+             WHERE number IS NOT NULL AND merged_into IS NULL ORDER BY moved_at DESC, id LIMIT 2",
+        );
+
+        for (id, number, tokens) in matters {
+            let status = civic::lifecycle::status::MatterStatus::parse(&tokens).unwrap();
+            let words = app::lifecycle::matter::format_status(status, &zh);
+            let page = self.read(&format!("/m/{number}"));
+
+            self.expect("/m/{number}", id, Some(&page), &words, true);
+            self.expect("the list of matters", id, find_row(&list, &number), &words, true);
         }
     }
 
@@ -147,7 +166,7 @@ impl Run {
     }
 }
 
-fn find_row(list: &str, id: Uuid) -> Option<&str> {
+fn find_row(list: &str, id: impl std::fmt::Display) -> Option<&str> {
     list.split("<li")
         .flat_map(|part| part.split("<tr"))
         .find(|row| row.contains(&format!("/{id}\"")))?
