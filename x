@@ -27,6 +27,8 @@ help() {
                      the same, but only the committee acts, and in its own interest
 ./x simulate --way-back [--routes PART,..]
                      sends every recorded form and takes it back
+./x simulate --edits [--routes PART,..]
+                     sends every form that edits after another save, unchanged, and with one change
 ./x simulate --plan LINE
                      one run, as a failure has printed it
 ./x simulate --index records the stories anew, after a writing route or a story that the index names has changed
@@ -202,6 +204,7 @@ simulate() {
       --plan) [ -n "${2:-}" ] || die "--plan takes a line of a failure, in quotes"; export WUGONG_SIMULATOR_PLAN=$2; test=one_plan_runs_clean; shift ;;
       --self-serving) export WUGONG_SIMULATOR_SELF_SERVING=1 ;;
       --way-back) test=every_recorded_form_is_taken_back_or_final ;;
+      --edits) test=every_recorded_edit_keeps_other_work ;;
       --index) test=the_index_is_written ;;
       *) [[ $1 =~ ^[0-9]+$ ]] || die "a seed is a whole number, and $1 is no option of ./x simulate"; WUGONG_TEST_SEED=$1 ;;
     esac

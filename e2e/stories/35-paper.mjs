@@ -114,7 +114,12 @@ export async function run({ page: anybody, copy, mode, open, step, axe, noSidewa
   await step("both prints of a questionnaire are read and entered", async () => {
     await anybody.goto("/");
     await p.goto(`${village}/matters?state=finished`);
-    await p.goto(`${await p.locator('main a[href^="/m/"]').first().getAttribute("href").then((href) => /\/m\/[^/?#]+/.exec(href)[0])}/survey`);
+    // A matter that was only answered has no work to ask about.
+    const finished = await Promise.all((await p.locator('main a[href^="/m/"]').all()).map((row) => row.getAttribute("href")));
+    for (const href of finished) {
+      await p.goto(`${/\/m\/[^/?#]+/.exec(href)[0]}/survey`);
+      if (await field(p, "survey-own").count()) break;
+    }
     await field(p, "survey-own").fill("路好不好走\n路灯亮不亮\n沟通不通\n施工的时候吵不吵，灰大不大，出门方便不方便，完工以后场地收拾得干净不干净\n账目公开得清楚不清楚");
     await field(p, "survey-agreed-by").fill("塆会");
     await field(p, "survey-agreed-on").fill(await day(0));

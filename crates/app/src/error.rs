@@ -61,6 +61,8 @@ pub enum Error {
     Refused(Box<RefusalMessage>),
     /// Several validation errors of a form, each shown beside its field.
     Faults(Vec<RefusalMessage>),
+    /// What the form showed was changed while it was open. Holds today's values of the changed fields (409).
+    Changed(Vec<(String, Vec<String>)>),
     /// The moderation check for public text blocked a write; `idempotent_write` responds with a dedicated page.
     Stopped(Box<crate::moderation::gate::FormBlockedByModeration>),
     /// The resource does not exist, or the user may not know that it does (404).
@@ -124,7 +126,7 @@ impl Error {
     pub fn status(&self) -> StatusCode {
         match self {
             Self::Store(store::Error::Missing) | Self::NotFound => StatusCode::NOT_FOUND,
-            Self::Store(store::Error::Clash) | Self::Reused { .. } => StatusCode::CONFLICT,
+            Self::Store(store::Error::Clash) | Self::Changed(_) | Self::Reused { .. } => StatusCode::CONFLICT,
             Self::Store(store::Error::Busy | store::Error::Full) => StatusCode::SERVICE_UNAVAILABLE,
             Self::Store(_) | Self::Internal(_) => StatusCode::INTERNAL_SERVER_ERROR,
             Self::Refused(answer) => match answer.kind {
@@ -151,6 +153,7 @@ impl Error {
         match self {
             Self::Store(store::Error::Missing) | Self::NotFound => "error-missing",
             Self::Store(store::Error::Clash) => "error-clash",
+            Self::Changed(_) => "error-changed",
             Self::Store(store::Error::Busy) => "error-busy",
             Self::Store(store::Error::Full) => "error-full",
             Self::Store(_) | Self::Internal(_) => "error-broken",

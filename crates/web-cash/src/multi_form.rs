@@ -29,4 +29,8 @@ impl MultiFormState {
     pub fn form_state_for_step(&self, step: impl AsRef<str>) -> &FormState {
         if self.submitted_step() == step.as_ref() { &self.sent } else { &self.fresh }
     }
+
+    pub fn showing_content(self, content: &impl std::fmt::Debug) -> Self {
+        Self { sent: self.sent.showing_content(content), fresh: self.fresh.showing_content(content) }
+    }
 }

@@ -162,7 +162,13 @@ impl Agenda {
                 _ if elsewhere => &mut agenda.open,
                 _ => &mut agenda.asked,
             };
-            list.push(PendingTaskView::from_pending_task(one, ctx));
+
+            let mut line = PendingTaskView::from_pending_task(one, ctx);
+            if let Some(status) = one.matter_status.filter(|_| one.role.is_some()) {
+                let w = ctx.locale();
+                line.text = w.join_list(&[&app::lifecycle::matter::format_status(status, &w), &line.text]);
+            }
+            list.push(line);
         }
         agenda
     }

@@ -65,6 +65,9 @@ pub struct FormState {
     pub table_step: crate::table_upload::TableStep,
     /// The text of each Word file that came with the form, after the name of its field.
     pub(crate) attached_texts: Vec<(String, String)>,
+    /// The values that somebody else saved while the form was open, and the words that mark them among the options.
+    pub(crate) current_choices: Vec<(String, String)>,
+    pub(crate) current_choice_mark: String,
 }
 
 impl FormState {
@@ -160,6 +163,7 @@ impl FormState {
         match error {
             Error::Refused(refusal) => self.add_refusal_error(&*refusal, fallback, w, today),
             Error::Faults(refusals) => self.add_refusal_errors(&refusals, fallback, w, today),
+            Error::Changed(fields) => self.merge_changes(fields, w),
             other => return Err(other),
         }
         Ok(())

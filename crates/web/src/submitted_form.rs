@@ -55,6 +55,7 @@ pub fn list_displayable_values(pairs: &[(String, String)]) -> Vec<&str> {
     let values = pairs
         .iter()
         .filter(|(name, _)| !name.ends_with("kept") && !name.starts_with("map_") && !name.starts_with("ask-"))
+        .filter(|(name, _)| name != crate::SHOWN_FIELD)
         .map(|(_, value)| value.trim());
     values.filter(|value| !value.is_empty() && !machine(value)).collect()
 }

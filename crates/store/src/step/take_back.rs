@@ -54,8 +54,6 @@ impl EntityWriter {
 pub struct TakenBack {
     /// The residents who had been told of the step.
     pub told: Vec<ResidentId>,
-    /// The version that each row had before the step, and the one that it has now.
-    pub versions: BTreeMap<String, i64>,
     pub(super) named: BTreeSet<Uuid>,
 }
 
@@ -158,13 +156,9 @@ pub fn take_back(uow: &mut UnitOfWork<'_, '_>, step: &Step, revision: Revision) 
     uow.insert(&revision, AuditVerb::Create)?;
     struck::insert(uow.tx, revision.id, rows.iter().flat_map(list_struck))?;
 
-    let find_versions = |row: &WrittenRow<'_>| {
-        Some((row.table.find_cell(row.before?, "version")?.to_owned(), row.find_raised_version()?))
-    };
     Ok(TakenBack {
         told: copies.told.iter().map(|id| (*id).into()).collect(),
         named: rows.iter().flat_map(WrittenRow::list_ids).map(|(_, id)| id).collect(),
-        versions: rows.iter().rev().filter_map(find_versions).collect(),
     })
 }
 

@@ -213,10 +213,11 @@ pub(super) async fn create_bill(ctx: RequestContext, Path(id): Path<String>, mut
     build_form_page(&ctx, &loaded, about, None, f).await?.render_unprocessable()
 }
 
-fn prefill_form(form: FormState, bill: &Bill) -> FormState {
+fn list_bill_values(bill: &Bill) -> FormState {
     let says = &bill.says;
     let on_paper = bill.witness.as_ref().filter(|one| one.account.is_none());
-    form.with_value("purpose", says.purpose.as_str())
+    FormState::default()
+        .with_value("purpose", says.purpose.as_str())
         .with_value(
             if says.personal { "person" } else { "payee" },
             if says.payees.is_empty() { says.payee.as_str() } else { "" },
@@ -243,7 +244,7 @@ pub(super) async fn show_rewrite_form(ctx: RequestContext, Path(id): Path<String
         &loaded,
         BillChargeTarget::from_bill(one),
         Some(&old),
-        prefill_form(FormState::empty(&ctx.app), one),
+        FormState::empty(&ctx.app).showing(&list_bill_values(one)).showing_content(&one.papers),
     )
     .await?
     .render_ok()
@@ -256,9 +257,22 @@ pub(super) async fn rewrite_bill(ctx: RequestContext, Path(id): Path<String>, mu
         let (app, rules, form, id) = (ctx.app.clone(), ctx.app.rules(ctx.county.id).await?, read_bill_form(&f), one.id);
         let ticked = (1_usize..).zip(&one.papers).filter(|(n, _)| f.has_value("strike", &n.to_string()));
         let struck: Vec<FileId> = ticked.map(|(_, paper)| paper.file).collect();
+        let (shown, strikes_papers) = (f.read_shown(), !struck.is_empty());
+
         let written = idempotent_write(&ctx, role, &f, move |uow| {
+            let before = uow.get(id)?;
             let files = insert_upload_rows(uow, &papers)?;
             let made = bill::rewrite_unapproved_bill(uow, &rules, id, &form, (&struck, &files))??;
+
+            shown.check(&list_bill_values(&before))?;
+            if before.state == BillState::Signing && is_same_request(&before, &made) {
+                return Err(Error::invalid("form-unchanged", Some("form")));
+            }
+            // Papers are struck by their position.
+            if strikes_papers {
+                shown.check_content(&before.papers)?;
+            }
+
             notify_staff_of_next_step(uow, &app, &made)?;
             Ok(bill_url(id))
         })
@@ -267,5 +281,14 @@ pub(super) async fn rewrite_bill(ctx: RequestContext, Path(id): Path<String>, mu
             return Ok(done);
         }
     }
-    build_form_page(&ctx, &loaded, BillChargeTarget::from_bill(one), Some(&old), f).await?.render_unprocessable()
+    build_form_page(&ctx, &loaded, BillChargeTarget::from_bill(one), Some(&old), f.showing_content(&one.papers))
+        .await?
+        .render_unprocessable()
+}
+
+/// Writing a bill anew ends its signatures, which a form without a change must not do.
+fn is_same_request(before: &Bill, rewritten: &Bill) -> bool {
+    list_bill_values(before).pairs() == list_bill_values(rewritten).pairs()
+        && (&before.papers, before.order, before.way) == (&rewritten.papers, rewritten.order, rewritten.way)
+        && before.handler.account == rewritten.handler.account
 }

@@ -21,6 +21,10 @@ struct SigningPage {
     is_saved: bool,
 }
 
+fn list_signing_values(way: Option<SigningWay>) -> FormState {
+    FormState::default().with_value("way", way.map(StrEnum::as_str).unwrap_or_default())
+}
+
 fn build_page(ctx: &RequestContext, form: FormState, is_saved: bool) -> Page<SigningPage> {
     let ways = ctx.locale().enum_select_options(SigningWay::ALL);
     Page(SigningPage { layout: PageLayout::new(ctx), form, ways, is_saved })
@@ -30,7 +34,7 @@ pub(super) async fn show_signing(ctx: RequestContext, asked: FormState) -> Resul
     ctx.authorise_at_any_place()?;
     let way = ctx.read_transaction(|tx| Ok(cashbook::find_county_signing(tx)?)).await?;
 
-    let form = FormState::empty(&ctx.app).with_value("way", way.map(StrEnum::as_str).unwrap_or_default());
+    let form = FormState::empty(&ctx.app).showing(&list_signing_values(way));
     build_page(&ctx, form, asked.has_value("saved", "1")).render_ok()
 }
 
@@ -54,7 +58,10 @@ pub(super) async fn save_signing(ctx: RequestContext, mut form: FormState) -> Re
     };
 
     let includes_stored = form.has_value("stored", "1");
+    let shown = form.read_shown();
     let written = idempotent_write(&ctx, role, &form, move |uow| {
+        shown.check(&list_signing_values(cashbook::find_county_signing(uow.tx)?))?;
+
         cashbook::set_county_signing(uow, way)?;
         if includes_stored {
             change_all_books(uow, way)?;

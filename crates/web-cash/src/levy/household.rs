@@ -233,21 +233,26 @@ async fn build_household_page(
             .into_iter()
             .filter(|(code, _)| poor || code != LevyExemptionCode::C.as_str()),
     );
+
+    let mut forms = MultiFormState::new(ctx, form);
+    forms.fresh = forms.fresh.showing(&list_mark_values(&papers.due.heads));
+
+    let marks = forms.form_state_for_step("marks").clone();
     let person = |(head, resident): (&HouseholdMember, &Resident)| MemberFormView {
         id: head.resident.to_string(),
         name: if resident.name.is_empty() { w.t("roll-erased") } else { resident.name.clone() },
         offered: one.state == LevyState::Draft
             && one.plan.rate.days.to_quarter_days() > 0
             && resident.is_adult_on(today),
-        labourer: head.labourer,
-        code: head.exemption.map_or("", StrEnum::as_str),
+        labourer: marks.has_value("labourer", &head.resident.to_string()),
+        code: LevyExemptionCode::parse(marks.value(&format!("code-{}", head.resident))).map_or("", StrEnum::as_str),
     };
     let open = papers.outstanding_amount(one);
     tills.retain(|till| till.is_open() && open.money > Fen::default());
     let (layout, frame) = super::build_levy_header(loaded, ctx);
     Ok(Page(HouseholdPage {
         name: names.into_iter().find(|(id, _)| *id == household).map(|(_, name)| name).unwrap_or_default(),
-        saved: form.has_value("saved", "1"),
+        saved: forms.sent.has_value("saved", "1"),
         standing: papers.status_view(&w, loaded, today),
         people: papers.due.heads.iter().zip(&papers.people).filter(|_| one.is_in_progress()).map(person).collect(),
         tills: tills
@@ -256,7 +261,7 @@ async fn build_household_page(
             .collect(),
         labour: collects && open.days.to_quarter_days() > 0,
         meetings,
-        forms: MultiFormState::new(ctx, form),
+        forms,
         codes,
         layout,
         frame,
@@ -347,9 +352,14 @@ pub(super) async fn update_household(
     let written = if step == "marks" {
         // Saving the same flags again changes nothing, so this form needs no idempotency key.
         ctx.write_transaction(role, store::UnauditedWriteReason::Nothing, move |uow| {
+            let before = due::get_by_household(uow.tx, id, household)?;
             app::cash::levy::operations::set_labourers_and_exemptions(uow, &rules, id, |of, head| {
                 if of == household { read_labourer_and_exemption(&typed, head, draft) } else { head }
             })?;
+
+            if !uow.written_audit_entries().is_empty() {
+                typed.read_shown().check(&list_mark_values(&before.heads))?;
+            }
             Ok(web::redirect_see_other(&to))
         })
         .await
@@ -376,4 +386,10 @@ pub(super) async fn update_household(
     };
     form.respond_or_redisplay_form(written, "step", &ctx, |form| build_household_page(&ctx, &loaded, household, form))
         .await
+}
+
+fn list_mark_values(members: &[HouseholdMember]) -> FormState {
+    members.iter().fold(super::lists::list_labourer_values(members), |form, member| {
+        form.with_value(&format!("code-{}", member.resident), member.exemption.map_or("", StrEnum::as_str))
+    })
 }

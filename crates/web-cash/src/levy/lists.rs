@@ -123,6 +123,10 @@ async fn build_labourers_page(
         .levy_terms()
         .map(|one| one.value)
         .unwrap_or_default();
+
+    let stored = list_labourer_values(rows.iter().flat_map(|(due, _)| &due.heads));
+    let form = if form.is_valid() { form.replacing(&stored) } else { form };
+
     let person = |head: &HouseholdMember| {
         let id = head.resident.to_string();
         let on = if form.is_valid() { head.labourer } else { form.all_values("labourer").any(|ticked| ticked == id) };
@@ -161,6 +165,10 @@ pub(super) async fn mark_labourers(ctx: RequestContext, Path(id): Path<String>, 
     let written = ctx.write_transaction(role, store::UnauditedWriteReason::Nothing, move |uow| {
         uow.get(id)?.check_state(&[LevyState::Draft]).refuse()?;
         let shown: Vec<HouseholdId> = typed.all_values("household").filter_map(HouseholdId::parse).collect();
+        let dues = due::list_by_levy(uow.tx, id)?;
+        let members = dues.iter().filter(|due| shown.contains(&due.household)).flat_map(|due| &due.heads);
+        let stored = list_labourer_values(members);
+
         let ticked: Vec<_> = typed.all_values("labourer").filter_map(civic::id::ResidentId::parse).collect();
         operations::set_labourers_and_exemptions(uow, &rules, id, |household, head| {
             if shown.contains(&household) {
@@ -169,6 +177,11 @@ pub(super) async fn mark_labourers(ctx: RequestContext, Path(id): Path<String>, 
                 head
             }
         })?;
+
+        // The form has no idempotency key, and a second tap saves nothing.
+        if !uow.written_audit_entries().is_empty() {
+            typed.read_shown().check(&stored)?;
+        }
         Ok(redirect_see_other(&to))
     });
     form.respond_or_redisplay_form(written.await, "step", &ctx, |form| build_labourers_page(&ctx, &loaded, form)).await
@@ -370,4 +383,9 @@ pub async fn load_scan_target(ctx: &RequestContext, id: &str) -> Result<ScanBatc
         ancestors: loaded.ancestors.clone(),
         role,
     })
+}
+
+pub(super) fn list_labourer_values<'m>(members: impl IntoIterator<Item = &'m HouseholdMember>) -> FormState {
+    let labourers = members.into_iter().filter(|member| member.labourer);
+    labourers.fold(FormState::default(), |form, member| form.with_value("labourer", member.resident.to_string()))
 }

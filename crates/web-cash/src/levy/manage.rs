@@ -151,7 +151,7 @@ async fn build_manage_page(
             unfit.map(|why| w.refusal_message(&why, &today))
         },
         contents: load_summary_view(ctx, loaded).await?,
-        forms: MultiFormState::new(ctx, form),
+        forms: MultiFormState::new(ctx, form).showing_content(&one.plan),
         state: one.state.as_str(),
         number: loaded.number(),
         labour: one.plan.rate.days.to_quarter_days() > 0,
@@ -193,7 +193,11 @@ pub(super) async fn advance_levy(ctx: RequestContext, Path(id): Path<String>, mu
             || ResolutionId::parse(typed.value("resolution")).or(refund).ok_or(LevyRefusal::Resolution).refuse();
         let project = || ProjectId::parse(typed.value("project")).ok_or(LevyRefusal::Project).refuse();
         match (typed.value("step"), use_of) {
-            ("post", _) => app::cash::levy::operations::publish_levy_plan(uow, (&rules, &zh), id),
+            ("post", _) => {
+                let plan = uow.get(id)?.plan;
+                app::cash::levy::operations::publish_levy_plan(uow, (&rules, &zh), id)?;
+                typed.read_shown().check_content(&plan)
+            }
             ("amend", _) => operations::return_plan_to_draft(uow, id, typed.value("reason")),
             ("adopt", _) => app::cash::levy::operations::adopt_levy_plan(uow, &rules, id, resolution()?),
             ("start", _) => app::cash::levy::operations::start_collection(uow, (&rules, &zh), id, project()?),

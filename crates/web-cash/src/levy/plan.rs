@@ -172,7 +172,7 @@ pub(super) async fn show_edit_plan_form(ctx: RequestContext, Path(id): Path<Stri
         &ctx,
         &loaded.ancestors,
         (back, false),
-        prefill_from_plan(FormState::empty(&ctx.app), &loaded.levy.plan),
+        FormState::empty(&ctx.app).showing(&prefill_from_plan(FormState::default(), &loaded.levy.plan)),
     )
     .await?
     .render_ok()
@@ -186,7 +186,10 @@ pub(super) async fn update_plan(ctx: RequestContext, Path(id): Path<String>, mut
     };
     let (rules, typed) = (ctx.app.rules(ctx.county.id).await?, form.clone());
     let written = idempotent_write(&ctx, role, &form, move |uow| {
+        let before = uow.get(id)?;
         operations::update_draft(uow, &rules, id, &build_plan_input(&typed, chosen))?;
+
+        typed.read_shown().check(&prefill_from_plan(FormState::default(), &before.plan))?;
         Ok(format!("/levies/{id}/keep"))
     })
     .await;

@@ -48,7 +48,6 @@ pub(super) struct AccountReconciliationPage {
     keeps: bool,
     /// Why no closing balance can be typed yet.
     balance_obstacle: Option<String>,
-    version: i64,
     exported: bool,
     notes: Vec<String>,
     problems: Vec<String>,
@@ -145,14 +144,13 @@ pub(super) async fn build_reconciliation_page(
         bank: compared.till.kind == CashOrBankKind::Bank,
         keeps: found.can_edit(ctx),
         balance_obstacle: end.check_takes_balance(ctx.today).err().map(|why| w.refusal_message(&why, &ctx.today)),
-        version: end.version,
         exported: !notes.is_empty(),
         unmatched_title: w.t(if compared.matched.is_some() { "month-unmatched" } else { "month-likely" }),
         unmatched: shown.map(|(at, one)| build_unmatched_line_view(ctx, found, at, one)).collect(),
         more: compared.unmatched.len().saturating_sub(SHOWN_UNMATCHED_LINES_MAX),
         notes,
         problems,
-        form,
+        form: form.showing_content(&Vec::from_iter(end.differences_for_account(compared.till.id))),
     }))
 }
 
@@ -270,20 +268,20 @@ pub(super) async fn import_bank_export(
     .await
 }
 
-/// Removes an explained difference by its index. The form also sends the month's version, because the indices change
-/// with each removal.
+/// Removes an explained difference by its index, which changes with each removal.
 pub(super) async fn remove_explained_difference(
     ctx: RequestContext,
     Path(ids): Path<(String, String)>,
     form: FormState,
 ) -> Result<Response> {
     let (found, role) = load_authorised_reconciliation(&ctx, &ids).await?;
-    let (id, till, version) = (found.end.id, found.compared.till.id, form.value("version").to_owned());
+    let (id, till, shown) = (found.end.id, found.compared.till.id, form.read_shown());
     let at: usize = form.value("at").parse().map_err(|_| Error::Malformed)?;
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let end = uow.get(id)?;
         let next = end.remove_difference(at).refuse()?;
-        if end.version.to_string() != version || end.differences_for_account(till).all(|(own, _)| own != at) {
+        shown.check_content(&Vec::from_iter(end.differences_for_account(till)))?;
+        if end.differences_for_account(till).all(|(own, _)| own != at) {
             return Err(store::Error::Clash.into());
         }
         uow.update(&next, AuditVerb::Change)?;

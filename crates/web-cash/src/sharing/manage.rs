@@ -3,7 +3,7 @@
 use super::{DistributionData, load_distribution};
 use crate::multi_form::MultiFormState;
 use accounting::sharing::SharingRefusal;
-use accounting::sharing::distribution::{DistributionState, DistributionStep};
+use accounting::sharing::distribution::{Distribution, DistributionState, DistributionStep};
 use accounting::sharing::holding::format_hundredths;
 use accounting::sharing::payout::{self, LineState, PayoutLine};
 use app::cash::sharing;
@@ -149,15 +149,11 @@ pub(super) async fn build_manage_page(
         })
         .collect();
     let mut forms = MultiFormState::new(ctx, form).preselect_only_option("batch", &batches);
-    if let Some(terms) = one.plan.as_ref().filter(|_| one.is_undecided()).map(|plan| &plan.terms) {
-        forms.fresh = forms
-            .fresh
-            .with_value("reserve_rate", format_hundredths(terms.reserve_rate))
-            .with_value("amount", terms.amount.to_string())
-            .with_value("base", if terms.is_per_share { "share" } else { "total" })
-            .with_value("key_day", terms.key_day.to_string())
-            .with_value("charter", terms.charter.clone().unwrap_or_default());
+    if one.is_undecided() {
+        forms.fresh = forms.fresh.showing(&list_term_values(one));
+        forms = forms.showing_content(&list_figures(one));
     }
+
     Ok(Page(ManagePage {
         layout: PageLayout::for_place(ctx, &data.loaded.ancestors),
         forms,
@@ -219,4 +215,20 @@ pub(super) async fn download_statement(
 ) -> Result<Response> {
     let year = load_distribution(&ctx, &id).await?.one.result.ok_or(Error::NotFound)?;
     crate::bill::page::serve_paper(&ctx, year.paper, "statement", &asked).await
+}
+
+pub(super) fn list_term_values(distribution: &Distribution) -> FormState {
+    let Some(terms) = distribution.plan.as_ref().map(|plan| &plan.terms) else { return FormState::default() };
+
+    FormState::default()
+        .with_value("reserve_rate", format_hundredths(terms.reserve_rate))
+        .with_value("amount", terms.amount.to_string())
+        .with_value("base", if terms.is_per_share { "share" } else { "total" })
+        .with_value("key_day", terms.key_day.to_string())
+        .with_value("charter", terms.charter.clone().unwrap_or_default())
+}
+
+/// What somebody checks, shows or adopts.
+pub(super) fn list_figures(distribution: &Distribution) -> impl std::fmt::Debug {
+    (&distribution.result, &distribution.plan, &distribution.lines)
 }

@@ -105,7 +105,7 @@ fn show_preview(
     let mut confirm = vec![("take".to_owned(), hash_changes(changes))];
     confirm.extend(["from", "ground"].map(|name| (name.to_owned(), form.value(name).to_owned())));
     if sections.iter().all(|(_, lines)| lines.is_empty()) {
-        summary.push(w.t("sharing-same"));
+        summary.push(w.t("form-unchanged"));
         confirm.clear();
     }
 

@@ -33,16 +33,20 @@ pub(super) async fn save_step<T: Clone + Send + 'static>(
     let Some(input) = input.filter(|_| form.is_valid()) else {
         return build_manage_page(ctx, data, form).await?.render_unprocessable();
     };
-    let (id, seen) = (data.one.id, form.value("version").parse().ok());
+    let (id, shown, edits_terms) = (data.one.id, form.read_shown(), form.has_value("step", "plan"));
     let written = idempotent_write(ctx, data.role, &form, move |uow| {
         let old = uow.get(id)?;
         // Nobody checks, shows or adopts figures that changed after they looked.
-        if old.is_undecided() && seen != Some(old.version) {
-            return Err(Error::invalid("sharing-changed", None));
+        if old.is_undecided() {
+            if edits_terms {
+                shown.check(&super::manage::list_term_values(&old))?;
+            }
+            shown.check_content(&super::manage::list_figures(&old))?;
         }
+
         let new = step(uow, old.clone(), input.clone())?;
         if new == old {
-            return Err(Error::invalid("sharing-same", None));
+            return Err(Error::invalid("form-unchanged", None));
         }
         uow.update(&new, AuditVerb::Change)?;
         Ok(format!("/distributions/{id}/keep"))

@@ -153,8 +153,7 @@ pub(super) async fn build_notes_page(
         photo: one.photo.is_some(),
         form: match &came {
             RejectedNotesForm::Correction(id, form) if *id == one.id => Some(form.clone()),
-            _ => is_editable_without_revision(one, meeting)
-                .then(|| fresh().with_value("point", one.withheld_text.as_ref().unwrap_or(&one.text))),
+            _ => is_editable_without_revision(one, meeting).then(|| fresh().showing(&list_point_values(one))),
         },
     };
     let of_kinds = |kinds: &[AnnexKind]| -> Vec<AnnexView> {
@@ -273,7 +272,10 @@ async fn correct_discussion_point(
         form.parse_optional_multiline_text("point", POINT_TEXT_CHARS_MAX, &ctx.locale()).flatten()
     };
     if form.is_valid() {
+        let shown = form.read_shown();
+
         let written = idempotent_write(&ctx, role, &form, move |uow| {
+            let before = uow.get(id)?;
             if strike {
                 commands::delete_discussion_point(uow, id)?;
             } else {
@@ -285,6 +287,8 @@ async fn correct_discussion_point(
                     before.due_on,
                 )?;
             }
+
+            shown.check(&list_point_values(&before))?;
             Ok(format!("/meetings/{}/notes#said", before.meeting))
         })
         .await;
@@ -311,4 +315,8 @@ async fn download_photo(
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_meeting(&ctx, &id).await?;
     serve_private_photo(&ctx, load_discussion_point(&ctx, &loaded, &point).await?.photo, &asked).await
+}
+
+fn list_point_values(point: &DiscussionPoint) -> FormState {
+    FormState::default().with_value("point", point.withheld_text.as_ref().unwrap_or(&point.text))
 }

@@ -14,6 +14,7 @@ use civic::id::{PanelId, PlaceId, ResidentId};
 use civic::people::notification::ActionOnBehalfKind;
 use civic::record::AuditVerb;
 use civic::steps::Steps;
+use civic::time::Day;
 use std::collections::HashMap;
 use store::UnitOfWork;
 use store::decide::panel;
@@ -120,11 +121,9 @@ pub(super) async fn show_manage_page(
     asked: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_panel(&ctx, &id).await?;
-    let (until, draw_on) = (loaded.panel.until.to_string(), loaded.panel.draw_on.to_string());
     let form = FormState::empty(&ctx.app)
         .with_value("done", asked.value("done"))
-        .with_value("until", until)
-        .with_value("draw_on", draw_on);
+        .showing(&list_day_values(loaded.panel.until, loaded.panel.draw_on));
     build_manage_page(&ctx, &loaded, asked.value("q"), form).await?.render_ok()
 }
 
@@ -169,9 +168,12 @@ pub(super) async fn extend_volunteering_period(
     let Some([until, draw_on]) = web::parts::matter::parse_date_fields(&mut form, ["until", "draw_on"], &w) else {
         return build_manage_page(&ctx, &loaded, "", form).await?.render_unprocessable();
     };
-    let own = loaded.panel.id;
+    let (own, shown) = (loaded.panel.id, form.read_shown());
     let written = idempotent_write(&ctx, role, &form, move |uow| {
-        let later = uow.get(own)?.extend_volunteering_period(until, draw_on, uow.today).refuse()?;
+        let before = uow.get(own)?;
+        let later = before.extend_volunteering_period(until, draw_on, uow.today).refuse()?;
+        shown.check(&list_day_values(before.until, before.draw_on))?;
+
         uow.update(&later, AuditVerb::Postpone)?;
         Ok(format!("/panels/{own}/keep?done=1"))
     })
@@ -293,4 +295,8 @@ pub(super) async fn record_dropout(
     })
     .await;
     respond_or_show_errors(&ctx, &loaded, form, (written, "gone")).await
+}
+
+fn list_day_values(until: Day, draw_on: Day) -> FormState {
+    FormState::default().with_value("until", until.to_string()).with_value("draw_on", draw_on.to_string())
 }

@@ -151,15 +151,13 @@ struct PaperBallotCheckPage {
 async fn build_paper_check_page(
     ctx: &RequestContext,
     loaded: &PollData,
-    mut form: FormState,
+    form: FormState,
 ) -> Result<Page<PaperBallotCheckPage>> {
     let (w, id, brand) = (ctx.locale(), loaded.poll.id, build_place_header(&loaded.about.ancestors));
     let papers = ctx.read_transaction(move |tx| Ok(poll_paper::load_paper_ballots(tx, id)?)).await?;
-    for (name, known) in [("went_out", papers.count.out), ("came_back", papers.count.back)] {
-        if let Some(n) = known.filter(|_| form.all_values(name).next().is_none()) {
-            form = form.with_value(name, n.to_string());
-        }
-    }
+    let form =
+        form.completed_from(&FormState::default().showing(&list_witnessed_values(papers.count.out, papers.count.back)));
+
     Ok(Page(PaperBallotCheckPage {
         layout: PageLayout::new(ctx).with_place_header_and_phone(&brand),
         form,
@@ -202,11 +200,15 @@ pub(super) async fn record_witnessed_ballot_counts(
         form.add_error("present", w.t("poll-present-missing"));
     }
     if let (Some(out), Some(back), true) = (out, back, form.is_valid()) {
+        let shown = form.read_shown();
+
         let written = idempotent_write(&ctx, role, &form, move |uow| {
             let one = load_poll_and_register_counter(uow.tx, &own, id, BallotCounterRole::Checker)?;
-            let count = poll_paper::load_paper_ballots(uow.tx, id)?
-                .with_witnessed_counts(out.into(), back.map(i64::from))
-                .refuse()?;
+            let papers = poll_paper::load_paper_ballots(uow.tx, id)?;
+            let stored = list_witnessed_values(papers.count.out, papers.count.back);
+            let count = papers.with_witnessed_counts(out.into(), back.map(i64::from)).refuse()?;
+            shown.check(&stored)?;
+
             poll_paper::upsert_counts(uow.tx, id, &count)?;
             finish_vote_counter_write(uow, &one, BallotCounterRole::Checker)
         })
@@ -227,4 +229,9 @@ pub(super) async fn submit_checker_ballots(
     let Err(error) = written else { return written };
     form.attach_refusal_or_propagate(error, "sheets", &ctx.locale(), &ctx.today)?;
     build_paper_check_page(&ctx, &loaded, form).await?.render_unprocessable()
+}
+
+fn list_witnessed_values(went_out: Option<i64>, came_back: Option<i64>) -> FormState {
+    let format = |count: Option<i64>| count.map(|count| count.to_string()).unwrap_or_default();
+    FormState::default().with_value("went_out", format(went_out)).with_value("came_back", format(came_back))
 }

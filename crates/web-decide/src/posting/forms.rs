@@ -193,7 +193,7 @@ async fn build_correction_page(
 /// Shows the form, prefilled with the current text.
 pub(super) async fn show_correction_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (hung, loaded, _) = load_authorised_posting(&ctx, &id).await?;
-    let form = FormState::empty(&ctx.app).with_value("text", &hung.text);
+    let form = FormState::empty(&ctx.app).showing(&list_posting_values(&hung));
     build_correction_page(&ctx, &hung, &loaded, form).await?.render_ok()
 }
 
@@ -227,6 +227,7 @@ pub(super) async fn submit_correction(
         let rules = ctx.app.rules(ctx.county.id).await?;
         let (id, path) = (hung.id, loaded.place_path());
         let missing = w.t("field-choose");
+        let shown = form.read_shown();
         let written = idempotent_write(&ctx, role, &form, move |uow| {
             let (hung, loaded) = load_posting(uow.tx, id)?;
             let recounted = is_outdated_by_recount(uow.tx, &hung, &loaded)?;
@@ -273,6 +274,8 @@ pub(super) async fn submit_correction(
                 uow.now,
             )
             .refuse()?;
+            shown.check(&list_posting_values(&hung))?;
+
             uow.update(&next, AuditVerb::Correct)?;
             uow.insert(&made, AuditVerb::Create)?;
             uow.touch_matter_last_activity(loaded.matter.id)?;
@@ -286,4 +289,8 @@ pub(super) async fn submit_correction(
         }
     }
     build_correction_page(&ctx, &hung, &loaded, form).await?.render_unprocessable()
+}
+
+fn list_posting_values(posting: &PublicNotice) -> FormState {
+    FormState::default().with_value("text", &posting.text)
 }

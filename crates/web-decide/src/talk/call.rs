@@ -226,9 +226,19 @@ async fn build_reschedule_page(
     Ok(Page(build_schedule_form(ctx, &loaded.ancestors, format!("{}/call", loaded.url()), form).await?))
 }
 
+fn list_schedule_values(talk: &Meeting) -> FormState {
+    // A browser's time field takes two digits for the hour.
+    let time = talk.minute.map(|minute| format!("{:02}:{:02}", minute / 60, minute % 60));
+
+    FormState::default()
+        .with_value("held_on", talk.held_on.map(|day| day.to_string()).unwrap_or_default())
+        .with_value("time", time.unwrap_or_default())
+        .with_value("venue", talk.venue.clone().unwrap_or_default())
+}
+
 pub(super) async fn show_reschedule_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load::load_meeting_for_organiser(&ctx, &id).await?;
-    let form = default_form_state(&ctx).with_value("venue", loaded.meeting.venue.clone().unwrap_or_default());
+    let form = FormState::empty(&ctx.app).showing(&list_schedule_values(&loaded.meeting));
     build_reschedule_page(&ctx, &loaded, form).await?.render_ok()
 }
 
@@ -242,11 +252,13 @@ pub(super) async fn reschedule_informal_meeting(
     let Some((day, at, venue)) = parse_schedule(&ctx, &mut form).filter(|_| form.is_valid()) else {
         return build_reschedule_page(&ctx, &loaded, form).await?.render_unprocessable();
     };
-    let (id, sender) = (loaded.meeting.id, ctx.clone());
+    let (id, sender, shown) = (loaded.meeting.id, ctx.clone(), form.read_shown());
     let limited = !ctx.is_allowed(Action::HoldTalk, &loaded.path);
     let written = load::write_as_organiser(&ctx, role, &form, move |uow| {
         let before = uow.get(id)?;
         let called = law::announce_informal_meeting(&before, day, Some(at), Some(venue.clone()), uow.today).refuse()?;
+        shown.check(&list_schedule_values(&before))?;
+
         uow.update(&called, AuditVerb::Convene)?;
         if called != before {
             if limited {

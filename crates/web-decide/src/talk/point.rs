@@ -87,11 +87,11 @@ async fn build_point_page(
     }))
 }
 
-/// Fills `form` with the point's current values.
-fn prefill_form(form: FormState, one: &DiscussionPoint) -> FormState {
-    form.with_value("point", one.withheld_text.as_ref().unwrap_or(&one.text))
-        .with_value("taken_by", one.taken_by.clone().or_else(|| one.withheld_by.clone()).unwrap_or_default())
-        .with_value("due_on", one.due_on.map(|day| day.to_string()).unwrap_or_default())
+fn list_point_values(point: &DiscussionPoint) -> FormState {
+    FormState::default()
+        .with_value("point", point.withheld_text.as_ref().unwrap_or(&point.text))
+        .with_value("taken_by", point.taken_by.clone().or_else(|| point.withheld_by.clone()).unwrap_or_default())
+        .with_value("due_on", point.due_on.map(|day| day.to_string()).unwrap_or_default())
 }
 
 pub(super) async fn show_discussion_point(
@@ -101,7 +101,8 @@ pub(super) async fn show_discussion_point(
 ) -> Result<Response> {
     let (loaded, _) = load::load_meeting_for_organiser(&ctx, &id).await?;
     let found = loaded.find_discussion_point(&point)?;
-    let form = prefill_form(FormState::empty(&ctx.app), found.1)
+    let form = FormState::empty(&ctx.app)
+        .showing(&list_point_values(found.1))
         .with_value("then", if asked.has_value("then", "end") { "end" } else { "" });
     build_point_page(&ctx, &loaded, found, form).await?.render_ok()
 }
@@ -143,8 +144,13 @@ pub(super) async fn submit_correction(
         let Some(said) = said else {
             return build_point_page(&ctx, &loaded, found, form).await?.render_unprocessable();
         };
+        let shown = form.read_shown();
+
         load::write_as_organiser(&ctx, role, &form, move |uow| {
-            commands::correct_point(uow, id, said.text.clone(), said.taken_by.clone(), said.due_on).map(|_| to.clone())
+            let before = uow.get(id)?;
+            commands::correct_point(uow, id, said.text.clone(), said.taken_by.clone(), said.due_on)?;
+
+            shown.check(&list_point_values(&before)).map(|()| to.clone())
         })
         .await
     } else {
@@ -202,8 +208,11 @@ pub(super) async fn submit_point_conversion(
     } else {
         form.add_error("kind", ctx.locale().t("field-choose"));
     }
-    let form =
-        if law::is_editable_without_revision(found.1, &loaded.meeting) { prefill_form(form, found.1) } else { form };
+    let form = if law::is_editable_without_revision(found.1, &loaded.meeting) {
+        form.showing(&list_point_values(found.1))
+    } else {
+        form
+    };
     build_point_page(&ctx, &loaded, found, form).await?.render_unprocessable()
 }
 

@@ -220,6 +220,14 @@ pub(crate) fn describe_missing_step(w: &Locale, gap: &MissingPriorStep) -> Strin
     }
 }
 
+fn list_topic_values(topic: &Topic) -> FormState {
+    FormState::default()
+        .with_value("title", &topic.title)
+        .with_value("background", &topic.background)
+        .with_value("affected", &topic.affected)
+        .with_value("affected_households", topic.affected_households.map(|count| count.to_string()).unwrap_or_default())
+}
+
 async fn show_prepare_page(ctx: RequestContext, Path(number): Path<String>, query: FormState) -> Result<Response> {
     render_prepare_page(&ctx, &number, RejectedForm::None { proposal: query.value("proposal").parse().ok() }).await
 }
@@ -291,17 +299,10 @@ async fn render_prepare_page(ctx: &RequestContext, number: &str, came: RejectedF
         })
         .collect();
     let standing = loaded.topic.as_ref().filter(|t| matches!(t.state, TopicState::Draft | TopicState::Open));
-    let mut topic_form = FormState::empty(&ctx.app);
-    match standing {
-        Some(t) => {
-            topic_form = topic_form
-                .with_value("title", t.title.clone())
-                .with_value("background", t.background.clone())
-                .with_value("affected", t.affected.clone())
-                .with_value("affected_households", t.affected_households.map(|n| n.to_string()).unwrap_or_default());
-        }
-        None => topic_form = topic_form.with_value("title", loaded.matter.title.clone().unwrap_or_default()),
-    }
+    let mut topic_form = match standing {
+        Some(topic) => FormState::empty(&ctx.app).showing(&list_topic_values(topic)),
+        None => FormState::empty(&ctx.app).with_value("title", loaded.matter.title.clone().unwrap_or_default()),
+    };
     let mut option_form = FormState::empty(&ctx.app);
     let id = loaded.matter.id;
     let proposals = match standing {
@@ -379,6 +380,8 @@ async fn save_topic(ctx: RequestContext, Path(number): Path<String>, mut fields:
             if revision::is_topic_locked(uow.tx, id, &standing)? {
                 return Err(Error::from_refusals(&[RevisionRefusal::Voted]));
             }
+            typed.read_shown().check(&list_topic_values(&standing))?;
+
             for (old, new) in [(&standing.title, &rewritten.title), (&standing.background, &rewritten.background)] {
                 if old != new {
                     app::intake::proposal::check_text_is_no_proposal(uow.tx, id, old)?;

@@ -144,8 +144,7 @@ pub(super) async fn show_duty_phone(ctx: RequestContext, asked: FormState) -> Re
     let form = FormState::empty(&ctx.app)
         .with_value("at", loaded.ancestors.first().map(|own| own.code.to_string()).unwrap_or_default())
         .with_value("office", asked.value("office"))
-        .with_value("phone", now.and_then(|one| one.phone.clone()).unwrap_or_default())
-        .with_value("public", if now.is_some_and(|one| one.public) { "1" } else { "" });
+        .showing(&list_phone_values(now));
     build_duty_phone_page(&ctx, &loaded, form, asked.has_value("done", "1")).render_ok()
 }
 
@@ -163,9 +162,25 @@ pub(super) async fn save_duty_phone(ctx: RequestContext, mut form: FormState) ->
         return build_duty_phone_page(&ctx, &loaded, form, false).render_unprocessable();
     }
     let (body, public, to) = (loaded.own.id, form.has_value("public", "1"), format!("{}&done=1", loaded.own.href));
-    idempotent_write(&ctx, loaded.role, &form, move |uow| {
+    let shown = form.read_shown();
+
+    let written = idempotent_write(&ctx, loaded.role, &form, move |uow| {
+        shown.check(&list_phone_values(duty_phone::find_by_organisation_or_place(uow.tx, body)?.as_ref()))?;
+
         duty_phone::upsert(uow, body, phone.clone(), public)?;
         Ok(to.clone())
     })
+    .await;
+    form.respond_or_redisplay_form(written, "phone", &ctx, async |form| {
+        Ok(build_duty_phone_page(&ctx, &loaded, form, false))
+    })
     .await
+}
+
+fn list_phone_values(duty_phone: Option<&DutyPhone>) -> FormState {
+    let duty_phone = duty_phone.filter(|stored| stored.phone.is_some());
+
+    FormState::default()
+        .with_value("phone", duty_phone.and_then(|stored| stored.phone.clone()).unwrap_or_default())
+        .with_value("public", if duty_phone.is_some_and(|stored| stored.public) { "1" } else { "" })
 }

@@ -54,7 +54,6 @@ struct SheetPage {
     one: HandOver,
     back: String,
     may_sign: bool,
-    seen: String,
     /// Says where alerts go now, to the committee that must name its duty phone.
     phone_hint: String,
 }
@@ -111,11 +110,6 @@ async fn load(ctx: &RequestContext, form: &FormState) -> Result<EntityWithPlace<
     Ok(loaded)
 }
 
-/// Nobody signs a list that changed after they read it.
-fn digest_list(ctx: &RequestContext, list: &str) -> String {
-    ctx.hashed_rate_limit_key("list", list)
-}
-
 fn holds_post(ctx: &RequestContext, loaded: &EntityWithPlace<HandOver>, post: StaffRole) -> bool {
     ctx.principal().standings.iter().any(|one| one.role == post && loaded.place_path().contains(&one.place))
 }
@@ -139,10 +133,9 @@ async fn build_sheet(
         phone_hint: former_phone
             .map_or_else(|| w.t("duty-phone-none"), |phone| w.t1("duty-phone-former", "phone", phone)),
         layout: loaded.page_layout(ctx),
-        form,
+        form: form.showing_content(&loaded.noun.list),
         back: format!("/hand-overs?at={}", loaded.place_code()),
         may_sign,
-        seen: digest_list(ctx, &loaded.noun.list),
         one: loaded.noun,
     }))
 }
@@ -193,12 +186,9 @@ async fn sign_list(ctx: RequestContext, mut form: FormState) -> Result<Response>
         .ok_or(Error::Forbidden)?;
 
     let HandOver { id, list, .. } = loaded.noun.clone();
-    let seen = digest_list(&ctx, &list);
     let typed = form.clone();
     let written = idempotent_write(&ctx, Some(post), &form, move |uow| {
-        if !typed.has_value("seen", &seen) {
-            return Err(Error::invalid("succession-changed", None));
-        }
+        typed.read_shown().check_content(&list)?;
 
         let signed = uow.get(id)?.sign(post, list.clone(), typed.value("remark"), uow.today).refuse()?;
         if signed.progress == HandOverProgress::Confirmed {

@@ -86,7 +86,13 @@ async fn build_new_organisation_page(
 pub(super) async fn show_create_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
     let ground = load_place_choices(&ctx, asked.value("at")).await?;
     let at = ground.ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
-    build_new_organisation_page(&ctx, &ground, FormState::empty(&ctx.app).with_value("at", at)).await?.render_ok()
+    build_new_organisation_page(
+        &ctx,
+        &ground,
+        FormState::empty(&ctx.app).with_value("within", &at).with_value("at", at),
+    )
+    .await?
+    .render_ok()
 }
 
 /// Loads the place chosen in the form, and the role in which the user may act there.
@@ -147,7 +153,7 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
             return Ok(done);
         }
     }
-    let ground = load_place_choices(&ctx, f.value("at")).await?;
+    let ground = load_place_choices(&ctx, f.value("within")).await?;
     build_new_organisation_page(&ctx, &ground, f).await?.render_unprocessable()
 }
 
@@ -190,12 +196,15 @@ async fn build_manage_page(
     }))
 }
 
+fn list_organisation_values(organisation: &Organisation) -> FormState {
+    FormState::default()
+        .with_value("name", organisation.name.as_str())
+        .with_value("document", organisation.document.clone().unwrap_or_default())
+        .with_value("contact", organisation.contact.clone().unwrap_or_default())
+}
+
 fn default_edit_form(ctx: &RequestContext, loaded: &OrganisationWithPlace) -> FormState {
-    let one = &loaded.noun;
-    FormState::empty(&ctx.app)
-        .with_value("name", one.name.as_str())
-        .with_value("document", one.document.clone().unwrap_or_default())
-        .with_value("contact", one.contact.clone().unwrap_or_default())
+    FormState::empty(&ctx.app).showing(&list_organisation_values(&loaded.noun))
 }
 
 fn default_state_change_form(ctx: &RequestContext) -> FormState {
@@ -239,9 +248,13 @@ pub(super) async fn update_organisation(
     let id = loaded.noun.id;
     let document = form.value("document").to_owned();
     let (name, contact) = (form.value("name").to_owned(), form.value("contact").to_owned());
+    let shown = form.read_shown();
+
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let old = uow.get(id)?;
         let new = old.update_name_and_contact(&name, &contact)?.with_document(&document).refuse()?;
+        shown.check(&list_organisation_values(&old))?;
+
         uow.update(&new, AuditVerb::Change)?;
         Ok(format!("/organisations/{id}"))
     })

@@ -177,15 +177,17 @@ struct ContactPage {
 
 pub(super) async fn show_contact_form(ctx: RequestContext) -> Result<Response> {
     let (loaded, _) = load_own_organisation(&ctx).await?;
-    let form = FormState::empty(&ctx.app).with_value("contact", loaded.noun.contact.clone().unwrap_or_default());
+    let form = FormState::empty(&ctx.app).showing(&list_contact_values(loaded.noun.contact.as_deref()));
     Page(ContactPage { layout: loaded.page_layout(&ctx), form }).render_ok()
 }
 
 pub(super) async fn update_contact(ctx: RequestContext, form: FormState) -> Result<Response> {
     let (loaded, role) = load_own_organisation(&ctx).await?;
-    let (id, contact) = (loaded.noun.id, form.value("contact").to_owned());
+    let (id, contact, shown) = (loaded.noun.id, form.value("contact").to_owned(), form.read_shown());
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let old = uow.get(id)?;
+        shown.check(&list_contact_values(old.contact.as_deref()))?;
+
         uow.update(&old.update_name_and_contact(&old.name, &contact)?, AuditVerb::Change)?;
         Ok(format!("{WORK_LIST_PATH}?saved=1"))
     })
@@ -194,4 +196,8 @@ pub(super) async fn update_contact(ctx: RequestContext, form: FormState) -> Resu
         Ok(Page(ContactPage { layout: loaded.page_layout(&ctx), form }))
     })
     .await
+}
+
+fn list_contact_values(contact: Option<&str>) -> FormState {
+    FormState::default().with_value("contact", contact.unwrap_or_default())
 }

@@ -117,9 +117,7 @@ impl ManagePlacesPage {
     fn rename_form_state(&self, one: &ChildPlaceView) -> FormState {
         match self.was_rejected(&one.id) {
             true => self.form_state(&one.id),
-            false => {
-                self.fresh.clone().with_value("name", one.name.as_str()).with_value("letters", one.letters.as_str())
-            }
+            false => self.fresh.clone().showing(&list_name_values(&one.name, &one.letters)),
         }
     }
     fn was_rejected(&self, form: &str) -> bool {
@@ -236,13 +234,22 @@ async fn authorise_child_place(ctx: &RequestContext, id: &str) -> Result<(Parent
 async fn rename_place(ctx: RequestContext, Path(id): Path<String>, fields: FormState) -> Result<Response> {
     let (above, id) = authorise_child_place(&ctx, &id).await?;
     let [name, letters] = ["name", "letters"].map(|name| fields.value(name).to_owned());
-    let there = above.clone();
+    let (there, shown) = (above.clone(), fields.read_shown());
     let done = idempotent_write(&ctx, Some(above.role), &fields, move |uow| {
         let named = build_place_name_input(uow.tx, &name, &letters)?;
-        let after = uow.get(id)?.rename(named, &there.below, uow.today)?;
+        let before = uow.get(id)?;
+        let after = before.rename(named, &there.below, uow.today)?;
+
+        let stored_letters = before.abbreviation.as_ref().map(ToString::to_string).unwrap_or_default();
+        shown.check(&list_name_values(&before.name, &stored_letters))?;
+
         uow.update(&after, AuditVerb::Change)?;
         Ok(there.success_url())
     })
     .await;
     respond_or_rerender(&ctx, &above, &id.to_string(), fields, done)
+}
+
+fn list_name_values(name: &str, letters: &str) -> FormState {
+    FormState::default().with_value("name", name).with_value("letters", letters)
 }

@@ -31,6 +31,10 @@ struct OfficePhonePage {
     done: bool,
 }
 
+fn list_phone_values(village: &Place) -> FormState {
+    FormState::default().with_value("office", village.phone.clone().unwrap_or_default())
+}
+
 fn build_phone_page(ctx: &RequestContext, at: &ParentPlace, form: FormState, done: bool) -> Page<OfficePhonePage> {
     let none =
         if at.own.kind.level() == PlaceLevel::Township { ctx.locale().t("office-phone-none") } else { String::new() };
@@ -54,7 +58,7 @@ async fn show_phone_form(ctx: RequestContext, asked: FormState) -> Result<Respon
     ctx.authorise_at_any_place()?;
     let at =
         load_authorised_parent(&ctx, &requested_or_own_place_code(&ctx, Action::ArrangePlaces, &asked).await?).await?;
-    let form = FormState::empty(&ctx.app).with_value("office", at.own.phone.clone().unwrap_or_default());
+    let form = FormState::empty(&ctx.app).showing(&list_phone_values(&at.own));
     build_phone_page(&ctx, &at, form, asked.has_value("done", "1")).render_ok()
 }
 
@@ -64,9 +68,12 @@ async fn update_office_phone(ctx: RequestContext, mut form: FormState) -> Result
     if at.own.kind.level() != PlaceLevel::Village {
         return Err(Error::NotFound);
     }
-    let (id, typed) = (at.own.id, form.value("office").to_owned());
+    let (id, typed, shown) = (at.own.id, form.value("office").to_owned(), form.read_shown());
     let written = idempotent_write(&ctx, Some(at.role), &form, move |uow| {
-        let after = uow.get(id)?.with_phone(&typed).refuse()?;
+        let before = uow.get(id)?;
+        shown.check(&list_phone_values(&before))?;
+
+        let after = before.with_phone(&typed).refuse()?;
         uow.update(&after, AuditVerb::Change)?;
         Ok(format!("/places/phone?at={}&done=1", after.code))
     })

@@ -2,6 +2,7 @@
 
 use super::pages::{PracticeBaseWithPlace, load_base, parse_base_id};
 use crate::organisation::{PlaceChoices, authorise_chosen_place, load_place_choices};
+use app::Locale;
 use app::{OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -14,6 +15,7 @@ use civic::people::standing::{StaffRole, Visibility};
 use civic::programme::evidence::EvidenceLink;
 use civic::record::AuditVerb;
 use civic::steps::Steps;
+use civic::time::Day;
 use civic::token::StrEnum;
 use store::people::organisation;
 use web::parts::evidence_link;
@@ -94,7 +96,13 @@ async fn build_new_practice_base_page(
 pub(super) async fn show_create_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
     let ground = load_place_choices(&ctx, asked.value("at")).await?;
     let at = ground.ancestors.first().map(|p| p.code.to_string()).unwrap_or_default();
-    build_new_practice_base_page(&ctx, &ground, FormState::empty(&ctx.app).with_value("at", at)).await?.render_ok()
+    build_new_practice_base_page(
+        &ctx,
+        &ground,
+        FormState::empty(&ctx.app).with_value("within", &at).with_value("at", at),
+    )
+    .await?
+    .render_ok()
 }
 
 /// Creates a practice base in the `Preparing` state.
@@ -120,7 +128,7 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
             return Ok(done);
         }
     }
-    let ground = load_place_choices(&ctx, f.value("at")).await?;
+    let ground = load_place_choices(&ctx, f.value("within")).await?;
     build_new_practice_base_page(&ctx, &ground, f).await?.render_unprocessable()
 }
 
@@ -168,20 +176,23 @@ async fn build_manage_page(
     }))
 }
 
-async fn default_edit_form(ctx: &RequestContext, loaded: &PracticeBaseWithPlace) -> Result<FormState> {
-    let one = loaded.noun.clone();
-    let (w, today, links) = (ctx.locale(), ctx.today, one.links.clone());
-    let links = ctx.read_transaction(move |tx| Ok(evidence_link::load_link_views(tx, &links, &w, today)?)).await?;
-    let mut form = FormState::empty(&ctx.app)
-        .with_value("name", one.name.as_str())
-        .with_value("theme", one.theme.as_str())
-        .with_value("services", one.services.as_str())
-        .with_value("results", one.results.unwrap_or_default())
+fn load_base_values(tx: &mut store::Tx<'_>, base: &law::PracticeBase, w: &Locale, today: Day) -> Result<FormState> {
+    let links = evidence_link::load_link_views(tx, &base.links, w, today)?;
+    let form = FormState::default()
+        .with_value("name", base.name.as_str())
+        .with_value("theme", base.theme.as_str())
+        .with_value("services", base.services.as_str())
+        .with_value("results", base.results.clone().unwrap_or_default())
         .with_value("links", evidence_link::format_links_field(&links));
-    for partner in &one.partners {
-        form = form.with_value("partners", partner.to_string());
-    }
-    Ok(form)
+
+    Ok(base.partners.iter().fold(form, |form, partner| form.with_value("partners", partner.to_string())))
+}
+
+async fn default_edit_form(ctx: &RequestContext, loaded: &PracticeBaseWithPlace) -> Result<FormState> {
+    let (base, w, today) = (loaded.noun.clone(), ctx.locale(), ctx.today);
+    let stored = ctx.read_transaction(move |tx| load_base_values(tx, &base, &w, today)).await?;
+
+    Ok(FormState::empty(&ctx.app).showing(&stored))
 }
 
 fn default_state_change_form(ctx: &RequestContext) -> FormState {
@@ -198,9 +209,12 @@ pub(super) async fn show_manage_page(ctx: RequestContext, Path(id): Path<String>
 pub(super) async fn update_base(ctx: RequestContext, Path(id): Path<String>, mut f: FormState) -> Result<Response> {
     let (loaded, role) = load_base_for_keeper(&ctx, &id).await?;
     if let Some(form) = parse_base_form(&ctx, &mut f).await? {
-        let id = loaded.noun.id;
+        let (id, shown, w) = (loaded.noun.id, f.read_shown(), ctx.locale());
         let written = idempotent_write(&ctx, role, &f, move |uow| {
-            let new = uow.get(id)?.update(&form)?;
+            let old = uow.get(id)?;
+            let new = old.update(&form)?;
+            shown.check(&load_base_values(uow.tx, &old, &w, uow.today)?)?;
+
             uow.update(&new, AuditVerb::Change)?;
             Ok(format!("/bases/{id}"))
         })

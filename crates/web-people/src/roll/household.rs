@@ -163,7 +163,7 @@ fn build_household_page(ctx: &RequestContext, home: &HouseholdData, form: FormSt
         record,
         end_obstacle: ended.err().filter(|_| staying > 0).map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         layout: PageLayout::for_place(ctx, &home.ancestors),
-        form,
+        form: form.completed_from(&default_form_state(ctx).showing(&list_label_values(&home.household.label))),
         id: home.household.id.to_string(),
         keeps: ctx.is_allowed(Action::KeepRoll, &home.place_path()) && home.household.until.is_none(),
         people,
@@ -178,8 +178,7 @@ fn default_form_state(ctx: &RequestContext) -> FormState {
 
 pub(super) async fn show_household(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (home, _) = load_authorised_household(&ctx, &id).await?;
-    let form = default_form_state(&ctx).with_value("label", home.household.label.clone());
-    Page(build_household_page(&ctx, &home, form)).render_ok()
+    Page(build_household_page(&ctx, &home, FormState::empty(&ctx.app))).render_ok()
 }
 
 /// Runs the write `f`, and renders the household page again with the errors if it is refused.
@@ -212,11 +211,13 @@ pub(super) async fn relabel_household(
     else {
         return Page(build_household_page(&ctx, &home, fields)).render_unprocessable();
     };
-    let id = home.household.id;
+    let (id, shown) = (home.household.id, fields.read_shown());
     write_or_rerender(&ctx, role, &home, fields, "label", move |uow| {
         let before = uow.get(id)?;
         let others = rows::list_by_label(uow.tx, before.place, &label)?;
         let after = before.relabel(&label, &others).refuse()?;
+        shown.check(&list_label_values(&before.label))?;
+
         uow.update(&after, AuditVerb::Correct)?;
         Ok(format!("/roll/household/{id}"))
     })
@@ -305,4 +306,8 @@ pub(super) async fn add_person(ctx: RequestContext, Path(id): Path<String>, mut 
         Ok(format!("/roll/household/{household}"))
     })
     .await
+}
+
+fn list_label_values(label: &str) -> FormState {
+    FormState::default().with_value("label", label)
 }

@@ -183,18 +183,26 @@ fn build_person_page(ctx: &RequestContext, person: &PersonData, form: FormState,
     }
 }
 
+fn list_person_values(resident: &Resident) -> FormState {
+    let is_long_adult = Some(resident.adult_from) == placeholder_adulthood_date();
+
+    FormState::default()
+        .with_value("name", &resident.name)
+        .with_value("adult", if is_long_adult { "yes" } else { "from" })
+        .with_value("adult_from", if is_long_adult { String::new() } else { resident.adult_from.to_string() })
+}
+
+fn list_first_day_values(memberships: &[Membership]) -> FormState {
+    let first_day = find_earliest_membership(memberships).map(|first| first.from.to_string());
+    FormState::default().with_value("since", first_day.unwrap_or_default())
+}
+
 fn default_form_state(ctx: &RequestContext, person: &PersonData) -> FormState {
-    let long = Some(person.resident.adult_from) == placeholder_adulthood_date();
-    let form = FormState::empty(&ctx.app)
-        .with_value("name", person.resident.name.clone())
-        .with_value("adult", if long { "yes" } else { "from" })
-        .with_value(
-            "since",
-            find_earliest_membership(&person.memberships).map(|first| first.from.to_string()).unwrap_or_default(),
-        )
+    FormState::empty(&ctx.app)
+        .showing(&list_person_values(&person.resident))
+        .showing(&list_first_day_values(&person.memberships))
         .with_value("until", ctx.today.to_string())
-        .with_value("day", ctx.today.to_string());
-    if long { form } else { form.with_value("adult_from", person.resident.adult_from.to_string()) }
+        .with_value("day", ctx.today.to_string())
 }
 
 pub(super) async fn show_person(ctx: RequestContext, Path(id): Path<String>, fields: FormState) -> Result<Response> {
@@ -222,20 +230,16 @@ where
     if let Some(done) = fields.catch_refusal_as_field_error(written, fallback, ctx)? {
         return Ok(done);
     }
-    Page(build_person_page(ctx, person, fields, None)).render_unprocessable()
+    render_person_page_with_errors(ctx, person, fields)
 }
 
 /// Shows the page again after one of its small forms, with the other forms at their defaults.
 pub(super) fn render_person_page_with_errors(
     ctx: &RequestContext,
     person: &PersonData,
-    mut form: FormState,
+    form: FormState,
 ) -> Result<Response> {
-    for (name, value) in default_form_state(ctx, person).pairs() {
-        if form.value(name).is_empty() {
-            form.push_value(name, value);
-        }
-    }
+    let form = form.completed_from(&default_form_state(ctx, person));
     Page(build_person_page(ctx, person, form, None)).render_unprocessable()
 }
 
@@ -261,14 +265,18 @@ pub(super) async fn correct_person(
         }
     }
     if !fields.is_valid() {
-        return Page(build_person_page(&ctx, &person, fields, None)).render_unprocessable();
+        return render_person_page_with_errors(&ctx, &person, fields);
     }
     let (id, name) = (person.resident.id, fields.value("name").to_owned());
     let day = parse_coming_of_age_day(&mut fields, &ctx).ok_or(Error::Malformed)?;
+    let shown = fields.read_shown().only(&["name", "adult", "adult_from"]);
+
     write_or_rerender(&ctx, role, &person, fields, "name", move |uow| {
         let before = uow.get(id)?;
         let right = before.correct_name_and_adulthood_date(&name, day, uow.today);
         let right = right.map_err(|refusals| refusals.first().map_or(Error::Malformed, |r| Error::refused(r)))?;
+        shown.check(&list_person_values(&before))?;
+
         departure::correct_resident(uow, &right)?.refuse()?;
         Ok(success_url(id, "correct"))
     })
@@ -283,15 +291,18 @@ pub(super) async fn correct_membership_start_day(
 ) -> Result<Response> {
     let (person, role) = load_authorised_person(&ctx, &id).await?;
     let Some(day) = fields.parse_day("since", &ctx.locale()) else {
-        return Page(build_person_page(&ctx, &person, fields, None)).render_unprocessable();
+        return render_person_page_with_errors(&ctx, &person, fields);
     };
-    let id = person.resident.id;
+    let (id, shown) = (person.resident.id, fields.read_shown().only(&["since"]));
     write_or_rerender(&ctx, role, &person, fields, "since", move |uow| {
         if uow.get(id)?.name.is_empty() {
             return Err(Error::NotFound);
         }
 
+        let memberships = membership::list_by_resident(uow.tx, id)?;
         first_day::set_or_request(uow, id, day)?.refuse()?;
+        shown.check(&list_first_day_values(&memberships))?;
+
         let waits = departure::find(uow.tx, id)?.is_some_and(|entry| entry.kind == DepartureKind::EarlierStart);
         Ok(success_url(id, if waits { "asked" } else { "correct" }))
     })
@@ -372,7 +383,7 @@ pub(super) async fn move_to_household(
         fields.add_error("place", w.t("field-choose"));
     }
     let (Some(day), Some(label), Some(place)) = (day, label, to) else {
-        return Page(build_person_page(&ctx, &person, fields, None)).render_unprocessable();
+        return render_person_page_with_errors(&ctx, &person, fields);
     };
     let found = {
         let label = label.clone();
@@ -380,7 +391,7 @@ pub(super) async fn move_to_household(
     };
     let Some(home) = found.first().map(|h| h.id) else {
         fields.add_error("to", w.t("roll-move-none"));
-        return Page(build_person_page(&ctx, &person, fields, None)).render_unprocessable();
+        return render_person_page_with_errors(&ctx, &person, fields);
     };
     let id = person.resident.id;
     write_or_rerender(&ctx, role, &person, fields, "day", move |uow| {

@@ -66,7 +66,7 @@ async fn build_second_factor_policy_page(
             Some(known) => w.t1("factor-rule-provider-counts", "name", provider::provider_display_name(known, &w)),
         },
         // Append the stored value as a default. A submitted value comes first and so takes precedence.
-        form: form.with_value("required", required.as_str()),
+        form: form.with_value("required", required.as_str()).showing_content(&required),
     }))
 }
 
@@ -99,11 +99,19 @@ pub(super) async fn update_second_factor_policy(ctx: RequestContext, mut fields:
     let Some(required) = fields.parse_enum::<SecondFactorRequirement>("required", &ctx.locale()) else {
         return build_second_factor_policy_page(&ctx, fields).await?.render_unprocessable();
     };
+    let shown = fields.read_shown();
+
     let written = async {
         factors::check_recently_reauthenticated(&ctx)?;
         idempotent_write(&ctx, role, &fields, move |uow| {
             let own = civic::people::credential::count_second_factors(&credential::list_active(uow.tx, officer)?);
-            match factor_rule::find_second_factor_policy(uow.tx)? {
+            let stored = factor_rule::find_second_factor_policy(uow.tx)?;
+            shown.check_content(&stored.as_ref().map_or(SecondFactorRequirement::Nobody, |rule| rule.required))?;
+
+            match stored {
+                Some(before) if before.required == required => {
+                    return Err(Error::invalid("form-unchanged", Some("form")));
+                }
                 Some(before) => uow
                     .update(&before.change_requirement(required, own, uow.today).refuse()?, AuditVerb::Change)
                     .map(drop)?,

@@ -50,17 +50,24 @@ fn find_next_step(tx: &mut Tx<'_>, slip: ReceiptCode) -> Result<Option<(TourStep
     let promise = store::decide::promise::list_by_matter(tx, matter.id)?
         .into_iter()
         .rfind(|one| one.source.kind() != PromiseSourceKind::Point);
-    let Some((number, promise)) = matter.number.as_ref().zip(promise) else { return Ok(None) };
+    let Some(number) = matter.number.as_ref() else { return Ok(None) };
+
+    let has_agreed = store::decide::meeting::list_by_matter(tx, matter.id)?.iter().any(|talk| talk.agreed);
+    let arrange = if has_agreed {
+        (TourStep::Job, format!("/m/{number}/job"))
+    } else {
+        (TourStep::Talk, format!("/talks/new?matter={number}"))
+    };
+    // A matter that is only to be discussed has no promise yet.
+    let Some(promise) = promise else { return Ok(matter.status.phase.is_open().then_some(arrange)) };
 
     let jobs = doorstep::list_by_matter(tx, matter.id)?;
     let bill =
         store::cash::bill::list_by_works(tx, &jobs, &[])?.into_iter().find(|one| one.state != BillState::Withdrawn);
-    let has_agreed = store::decide::meeting::list_by_matter(tx, matter.id)?.iter().any(|one| one.agreed);
     let is_unarranged = promise.source == PromiseSource::Answer && !matter.is_work_done();
 
     Ok(Some(match (jobs.last(), bill) {
-        (None, _) if is_unarranged && !has_agreed => (TourStep::Talk, format!("/talks/new?matter={number}")),
-        (None, _) if is_unarranged => (TourStep::Job, format!("/m/{number}/job")),
+        (None, _) if is_unarranged => arrange,
         _ if promise.is_open() => (TourStep::Done, format!("/promises/{}/done", promise.id)),
         (_, Some(bill)) if bill.next_signer_role() == Some(SignerRole::Approver) => {
             (TourStep::Approve, format!("/bills/{}", bill.id))

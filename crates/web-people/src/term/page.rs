@@ -72,7 +72,7 @@ fn build_account_term_page(ctx: &RequestContext, loaded: &AccountTermData) -> Ac
     AccountTermPage {
         layout: placed.page_layout(ctx),
         form: default_term_form(ctx, ctx.today),
-        g: FormState::empty(&ctx.app).with_value("until", term.until.to_string()),
+        g: FormState::empty(&ctx.app).showing(&list_term_values(term.until)),
         h: FormState::empty(&ctx.app),
         note: None,
         id: term.id.to_string(),
@@ -125,9 +125,12 @@ pub(super) async fn update_term_end_date(
 ) -> Result<Response> {
     let loaded = load_authorised_term(&ctx, &id).await?;
     if let Some(day) = g.parse_day("until", &ctx.locale()) {
-        let id = loaded.term.id;
+        let (id, shown) = (loaded.term.id, g.read_shown());
         let written = idempotent_write(&ctx, loaded.role, &g, move |uow| {
-            let term = uow.get(id)?.change_last_day(day, uow.today).refuse()?;
+            let before = uow.get(id)?;
+            let term = before.change_last_day(day, uow.today).refuse()?;
+            shown.check(&list_term_values(before.until))?;
+
             uow.update(&term, AuditVerb::Change)?;
             Ok(format!("/terms/{id}?done=changed"))
         })
@@ -169,4 +172,8 @@ pub(super) async fn end_account_term(ctx: RequestContext, Path(id): Path<String>
         Ok(format!("/organisations/{}/terms?ended=1", term.organisation))
     })
     .await
+}
+
+fn list_term_values(until: civic::time::Day) -> FormState {
+    FormState::default().with_value("until", until.to_string())
 }

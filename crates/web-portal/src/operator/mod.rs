@@ -140,7 +140,8 @@ async fn build_operator_page(ctx: &RequestContext, form: FormState) -> Result<Pa
     problems.sort_by_key(|one| std::cmp::Reverse(one.grade));
 
     let operator = ctx.read_transaction(|tx| Ok(county_setting::find_operator(tx)?)).await?.unwrap_or_default();
-    let form = form.with_value("operator", operator.name).with_value("contact", operator.contact);
+    let form =
+        form.completed_from(&FormState::default().showing(&list_operator_values(&operator.name, &operator.contact)));
 
     let page = OperatorPage {
         faults,
@@ -250,11 +251,19 @@ async fn name_operator(ctx: RequestContext, mut form: FormState) -> Result<Respo
         return build_operator_page(&ctx, form).await?.render_unprocessable();
     };
 
-    let county = ctx.county.id;
-    idempotent_write(&ctx, role, &form, move |uow| {
+    let (county, shown) = (ctx.county.id, form.read_shown());
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
+        let before = county_setting::find_operator(uow.tx)?.unwrap_or_default();
+        shown.check(&list_operator_values(&before.name, &before.contact))?;
+
         county_setting::set_operator(uow.tx, &operator)?;
         store::people::county::record_settings_change(uow, county)?;
         Ok("/operator?done=named".to_owned())
     })
-    .await
+    .await;
+    form.respond_or_redisplay_form(written, "operator", &ctx, |form| build_operator_page(&ctx, form)).await
+}
+
+fn list_operator_values(name: &str, contact: &str) -> FormState {
+    FormState::default().with_value("operator", name).with_value("contact", contact)
 }

@@ -84,7 +84,7 @@ pub(super) async fn show_correction_form(
     let item = load_selected_item(&ctx, &source, &asked).await?;
     let form = match &item.content {
         _ if item.fixed => return Err(Error::refused(&RevisionRefusal::Voted)),
-        RevisableItemContent::Text(_, text) => FormState::empty(&ctx.app).with_value("text", text.clone()),
+        RevisableItemContent::Text(_, text) => FormState::empty(&ctx.app).showing(&list_text_values(text)),
         RevisableItemContent::Photo(..) => FormState::empty(&ctx.app),
     };
     build_correction_page(&ctx, &source, &item, form).render_ok()
@@ -121,6 +121,8 @@ pub(super) async fn submit_correction(
                         .map(|id| app::intake::proposal::check_text_is_no_proposal(uow.tx, id, before))
                         .transpose()?;
                     let text = part.parse_replacement(before, typed.value("text")).refuse()?;
+                    typed.read_shown().check(&list_text_values(before))?;
+
                     if part.field == "beneficiaries" {
                         app::build::job_result::check_beneficiaries_fit_roll(uow, origin.place, &text)?;
                     }
@@ -153,4 +155,8 @@ pub(super) async fn submit_correction(
         form.add_refusal_error(&refusal, "text", &ctx.locale(), &ctx.today);
     }
     build_correction_page(&ctx, &source, &item, form).render_unprocessable()
+}
+
+fn list_text_values(text: &str) -> FormState {
+    FormState::default().with_value("text", text)
 }

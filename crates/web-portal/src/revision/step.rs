@@ -156,8 +156,7 @@ async fn render_step(ctx: &RequestContext, id: StepId, form: FormState) -> Resul
 }
 
 fn list_typed(input: &StepInput) -> Vec<String> {
-    let fields: Vec<_> = input.fields.iter().filter(|(name, _)| name != "version").cloned().collect();
-    let values = web::list_displayable_values(&fields).into_iter();
+    let values = web::list_displayable_values(&input.fields).into_iter();
 
     let mut typed: Vec<_> =
         values.filter(|value| !value.starts_with('/') && *value != "0").map(str::to_owned).collect();
@@ -200,16 +199,12 @@ fn take_back(
     kept: &KeptStep,
     reason: &str,
 ) -> Result<(TakenBack, Option<StepInput>)> {
-    let mut input =
-        step::find_input(uow.tx, kept.step.id, &kept.step.owner)?.filter(|input| !list_typed(input).is_empty());
+    let input = step::find_input(uow.tx, kept.step.id, &kept.step.owner)?.filter(|input| !list_typed(input).is_empty());
     let revision = build_revision(uow, ctx, kept, reason)?;
     let taken = step::take_back(uow, &kept.step, revision)?;
 
     for resident in &taken.told {
         notify_resident(uow.tx, ctx, *resident, ActionOnBehalfKind::TakenBack)?;
-    }
-    for (_, version) in input.iter_mut().flat_map(|input| &mut input.fields).filter(|(name, _)| name == "version") {
-        *version = taken.versions.get(version).map_or_else(|| version.clone(), i64::to_string);
     }
     Ok((taken, input))
 }

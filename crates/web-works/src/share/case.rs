@@ -58,19 +58,13 @@ async fn build_form_page(
     let last = editions.last();
     let blank = FormState::empty(&ctx.app);
     let gate = find_shut_gate(ctx, about, Stage::Share, form.as_ref().unwrap_or(&blank)).await?;
-    let form = match (form, last.map(|case| &case.story)) {
-        (Some(form), _) => form,
-        (None, None) if gate.is_some() => blank,
-        (None, None) => super::case_draft::prefill_from_records(ctx, about).await?,
-        (None, Some(story)) => blank
-            .with_value("title", &story.title)
-            .with_value("problem", &story.problem)
-            .with_value("process", &story.process)
-            .with_value("money", &story.money)
-            .with_value("result", &story.result)
-            .with_value("failed", &story.failed)
-            .with_value("contact", &story.contact),
+    let opened = blank.showing(&list_story_values(last));
+    let form = match form {
+        Some(form) => form.completed_from(&opened),
+        None if last.is_none() && gate.is_none() => super::case_draft::prefill_from_records(ctx, about).await?,
+        None => opened,
     };
+
     Ok(Page(CaseStudyFormPage {
         gate,
         number: about.number(),
@@ -111,6 +105,7 @@ async fn save_case_study(ctx: RequestContext, Path(number): Path<String>, mut f:
                 let own = uow.enter_stage(id, Stage::Share)?.refuse()?;
                 let there = case::list_by_matter(uow.tx, id)?;
                 law::check_author(role, there.last()).refuse()?;
+                typed.read_shown().check(&list_story_values(there.last()))?;
 
                 let fresh = uow.new_id();
                 match there.last() {
@@ -124,6 +119,7 @@ async fn save_case_study(ctx: RequestContext, Path(number): Path<String>, mut f:
                         uow.update(&edited, AuditVerb::Change)?;
                         Ok(to.clone())
                     }
+                    Some(last) if last.story == story => Err(Error::invalid("form-unchanged", Some("form"))),
                     Some(last) => {
                         let with = (fresh, uow.now, uow.today);
                         let (old, new) =
@@ -147,11 +143,13 @@ async fn save_case_study(ctx: RequestContext, Path(number): Path<String>, mut f:
 /// Publishes the draft, which completes the matter's last stage.
 async fn publish_case_study(ctx: RequestContext, Path(number): Path<String>, form: FormState) -> Result<Response> {
     let (about, role) = load_authorised_matter(&ctx, &number).await?;
-    let id = about.matter.id;
+    let (id, shown) = (about.matter.id, form.read_shown());
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let there = case::list_by_matter(uow.tx, id)?;
         let last = there.last().ok_or_else(|| Error::refused(&law::CaseStudyRefusal::NotDraft))?;
         let public = last.publish(uow.today).refuse()?;
+        shown.check(&list_story_values(Some(last)))?;
+
         uow.update(&public, AuditVerb::Post)?;
         uow.touch_matter_last_activity(id)?;
         uow.complete_stages_awaiting_condition(id, StageCondition::Case)?;
@@ -159,4 +157,17 @@ async fn publish_case_study(ctx: RequestContext, Path(number): Path<String>, for
     })
     .await;
     form.respond_or_redisplay_form(written, "title", &ctx, |form| build_form_page(&ctx, &about, Some(form))).await
+}
+
+fn list_story_values(case: Option<&law::CaseStudy>) -> FormState {
+    let Some(story) = case.map(|case| &case.story) else { return FormState::default() };
+
+    FormState::default()
+        .with_value("title", &story.title)
+        .with_value("problem", &story.problem)
+        .with_value("process", &story.process)
+        .with_value("money", &story.money)
+        .with_value("result", &story.result)
+        .with_value("failed", &story.failed)
+        .with_value("contact", &story.contact)
 }

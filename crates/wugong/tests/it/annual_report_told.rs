@@ -93,8 +93,8 @@ fn a_tick_gives_a_paragraph_and_no_tick_removes_a_problem() {
             .says("实事2件")
             .says("到期没办到的承诺1项");
 
-        // A draft of other months gets its own preset.
-        report_form(&county(town)).set("month", "2026-04").send().is(303).follow().says("碎石路");
+        // Another month changes only the month.
+        report_form(&county(town)).set("month", "2026-04").send().is(303).follow().says("实事2件").hides("碎石路");
         untick_all(&bare.open("/annual-reports/new").form("/annual-reports/new"))
             .set("month", "2026-05")
             .send()

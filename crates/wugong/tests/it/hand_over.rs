@@ -215,7 +215,7 @@ fn a_new_committee_confirms_the_list_and_an_empty_post_is_the_townships_duty() {
         let new = committee(town);
         let stale = take_task(&new, "hand_over_sign").says("83,000元").form("/hand-overs");
         cash.pay(town, FundPurpose::Own, "1000");
-        stale.send().is(422).says("有变动").form("/hand-overs").set("remark", "少一把钥匙").send().is(303);
+        stale.send().is(422).shows("error-changed-text").form("/hand-overs").set("remark", "少一把钥匙").send().is(303);
         cash.pay(town, FundPurpose::Own, "1000");
         take_task(&township, "hand_over_sign")
             .says("82,000元")

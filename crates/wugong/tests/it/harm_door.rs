@@ -129,7 +129,7 @@ fn only_the_raiser_allows_a_photo_to_be_published_and_takes_it_down_by_the_slip(
         let shown =
             |id| town.read(move |tx| tx.get::<civic::id::MatterId>(id).map(|one| (one.before.is_some(), one.point)));
         let (status, matter, slip) = raise("隔壁养猪", false);
-        assert_eq!((status, shown(matter)), (409, (false, None)));
+        assert_eq!((status, shown(matter)), (422, (false, None)));
         slip.shows("need-media-private");
         let (status, matter, slip) = raise("塘边堆粪", true);
         assert_eq!((status, shown(matter)), (303, (true, GeoPoint::parse("113.912, 29.971"))));

@@ -295,7 +295,7 @@ fn a_convention_that_punishes_in_everyday_words_does_not_come_into_force() {
         // A draft of the released program is checked when it would come into force.
         let sql = "UPDATE convention SET trouble = $3 WHERE county_id = $1 AND id = $2";
         unchecked::<ConventionId>(town, &draft.path, sql, threat);
-        draft.form_ending("/force").send().is(422).says(threat).says("行政处罚法");
+        who.get(&draft.path).form_ending("/force").send().is(422).says(threat).says("行政处罚法");
         town.visitor().get(&facility).shows("convention-none");
         let lawful = crate::manage::draft(&who, &facility);
         who.get(&lawful).ok().form_ending("/force").send().is(303);

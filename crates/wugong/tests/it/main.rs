@@ -228,6 +228,7 @@ mod small_matter;
 mod stage;
 mod stage_kind;
 mod stage_place;
+mod stale_form;
 mod standby;
 mod statement_limits;
 mod status;

@@ -429,6 +429,10 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     pages.push(who("/standings").get("/standings?at=429990101201").ok());
     pages.push(who("/rules/{pack}/end").get(&way("/referrals/{id}").path).ok());
     pages.push(who("/rules/{pack}/end").get("/rules/demo-county").ok());
+
+    // Ending a discussion closes its matter, so it gets one of its own.
+    let idle = town.public_matter(town.hamlet, "塘边修不修凉亭");
+    pages.push(town.staff(StaffRole::Committee, town.village).get(&format!("/m/{idle}/end")).ok());
     pages
 }
 

@@ -197,9 +197,9 @@ fn the_photo_of_a_complaint_or_a_dispute_is_never_published() {
         town.staff(StaffRole::Township, town.township).get(&format!("/complaints/{}/photo", complaint.id)).ok();
 
         let dispute = sent(town, &with(blank(town), &photo(2)));
-        publish(&dispute).is(409);
+        publish(&dispute).is(422);
         crate::need_work::handing_over(&who, &dispute, "mediation", "调解室").send().is(303);
-        publish(&dispute).is(409);
+        publish(&dispute).is(422);
         town.staff(StaffRole::Facilitator, town.village).get(&format!("/needs/{}/photo", dispute.id)).is(404);
     });
 }

@@ -90,13 +90,7 @@ fn build_publish_page(ctx: &RequestContext, loaded: &PublishPhotoContext, form: 
 
 pub(super) async fn show_publish_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let loaded = load_publish_context(&ctx, &id).await?;
-    let mut form = FormState::empty(&ctx.app);
-    if find_published_picture(&loaded.living, &loaded.need).is_some() {
-        form.push_value("show_photo", "1");
-    }
-    if loaded.living.shows_point_of_need(&loaded.need) {
-        form.push_value("show_point", "1");
-    }
+    let form = FormState::empty(&ctx.app).showing(&list_published_values(&loaded.living, &loaded.need));
     build_publish_page(&ctx, &loaded, form).render_ok()
 }
 
@@ -115,7 +109,9 @@ pub(super) async fn publish_need_photo_and_location(
     if !form.is_valid() {
         return build_publish_page(&ctx, &loaded, form).render_unprocessable();
     }
-    idempotent_write(&ctx, loaded.role, &form, move |uow| {
+    let shown = form.read_shown();
+
+    let written = idempotent_write(&ctx, loaded.role, &form, move |uow| {
         let need = uow.get(id)?;
         let old = matter::get_following_merge(uow.tx, need.matter)?;
         if !old.can_publish_media_of_need(&need) {
@@ -142,8 +138,25 @@ pub(super) async fn publish_need_photo_and_location(
             };
             new.before = Some(Picture { file, on: need.raised, need: Some(id) });
         }
+        shown.check(&list_published_values(&old, &need))?;
+
+        if new == old {
+            return Err(Error::invalid("form-unchanged", Some("form")));
+        }
         picture::update_pictures(uow, &old, &new)?;
         Ok(build_matter_href(&new))
     })
+    .await;
+    form.respond_or_redisplay_form(written, "show_photo", &ctx, async |form| {
+        Ok(build_publish_page(&ctx, &loaded, form))
+    })
     .await
+}
+
+fn list_published_values(matter: &Matter, need: &Need) -> FormState {
+    let tick = |is_public| if is_public { "1" } else { "" };
+
+    FormState::default()
+        .with_value("show_photo", tick(find_published_picture(matter, need).is_some()))
+        .with_value("show_point", tick(matter.shows_point_of_need(need)))
 }

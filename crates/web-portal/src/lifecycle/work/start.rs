@@ -68,8 +68,7 @@ async fn build_page(ctx: &RequestContext, village: &StartingVillage, form: FormS
 
 pub(super) async fn show_start_form(ctx: RequestContext, Path(code): Path<String>) -> Result<Response> {
     let village = load_authorised_village(&ctx, &code).await?;
-    let declines = if village.own.declines_cashbook { "1" } else { "" };
-    let form = BookOpening::prefill_form(&ctx)?.with_value("no_book", declines);
+    let form = BookOpening::prefill_form(&ctx)?.showing(&list_village_values(&village.own));
 
     build_page(&ctx, &village, form).await?.render_ok()
 }
@@ -171,11 +170,17 @@ pub(super) async fn start_village(
         return build_page(&ctx, &village, form).await?.render_unprocessable();
     }
 
-    let id = village.own.id;
+    let (id, shown) = (village.own.id, form.read_shown());
     let written = idempotent_write(&ctx, village.role, &form, move |uow| {
+        shown.check(&list_village_values(&uow.get(id)?))?;
+
         input.save(uow, id)?;
         Ok("/work".to_owned())
     })
     .await;
     form.respond_or_redisplay_form(written, "hamlets", &ctx, |form| build_page(&ctx, &village, form)).await
+}
+
+fn list_village_values(village: &Place) -> FormState {
+    FormState::default().with_value("no_book", if village.declines_cashbook { "1" } else { "" })
 }

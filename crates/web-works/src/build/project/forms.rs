@@ -252,10 +252,25 @@ pub(super) async fn show_edit_form(ctx: RequestContext, Path(id): Path<String>) 
 
 /// The form values of a draft, without its budget.
 pub(super) fn edit_form_state(ctx: &RequestContext, loaded: &ProjectData) -> FormState {
-    let plan = &loaded.project.plan;
-    let text = |text: &Option<String>| text.clone().unwrap_or_default();
     FormState::empty(&ctx.app)
-        .with_value("resolution", loaded.project.resolution.map_or("none".to_owned(), |id| id.to_string()))
+        .showing(&list_plan_values(&loaded.project))
+        .replacing(&list_draft_values(&loaded.project))
+}
+
+pub(super) fn list_draft_values(project: &Project) -> FormState {
+    prefill_budget(list_plan_values(project), &project.budget)
+}
+
+fn list_change_order_values(project: &Project) -> FormState {
+    prefill_budget(FormState::default().with_value("until", project.plan.until.to_string()), &project.budget)
+}
+
+fn list_plan_values(project: &Project) -> FormState {
+    let plan = &project.plan;
+    let text = |text: &Option<String>| text.clone().unwrap_or_default();
+
+    FormState::default()
+        .with_value("resolution", project.resolution.map_or("none".to_owned(), |id| id.to_string()))
         .with_value("title", &plan.bare_title)
         .with_value("what", &plan.what)
         .with_value("spot", &plan.spot)
@@ -303,12 +318,16 @@ pub(super) async fn update_project_draft(
     if let (Some(plan), Some(budget), true) = (plan, budget, form.is_valid()) {
         let id = loaded.project.id;
         let living = loaded.matter.id;
+        let shown = form.read_shown();
+
         let written = idempotent_write(&ctx, role, &form, move |uow| {
             let kept = uow.get(id)?;
             let made = list_valid_resolutions(uow.tx, living)?;
             let cause = made.iter().find(|one| Some(one.id) == cause);
             let waivers = store::stage::list_waivers_by_matter(uow.tx, living)?;
             let edited = kept.edit_draft(cause, &waivers, plan.clone(), budget.clone()).refuse()?;
+            shown.check(&list_draft_values(&kept))?;
+
             project::update_draft(uow, &edited)?;
             Ok(format!("/projects/{id}/edit?kept=1"))
         })
@@ -402,6 +421,7 @@ pub(super) fn change_order_form_state(ctx: &RequestContext, loaded: &ProjectData
     FormState::empty(&ctx.app)
         .with_value("day", ctx.today.to_string())
         .with_value("until", loaded.project.plan.until.to_string())
+        .replacing(&list_change_order_values(&loaded.project))
 }
 
 /// Changes the budget of a published plan.
@@ -436,6 +456,8 @@ pub(super) async fn create_change_order(
             let due = procedure::load_project_procedure(uow.tx, living, Some(id))?
                 .required_steps_for_budget_change(&planned, &changed, rule.as_ref(), uow.today)
                 .refuse()?;
+            typed.read_shown().check(&list_change_order_values(&planned))?;
+
             uow.insert(&order, AuditVerb::Create)?;
             project::update_with_new_budget_edition(uow, &changed)?;
             procedure::create_required_steps(uow, &changed, due)?;

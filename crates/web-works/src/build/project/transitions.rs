@@ -131,6 +131,8 @@ pub(super) async fn publish_project(ctx: RequestContext, Path(id): Path<String>,
     let (loaded, role) = load_authorised_project(&ctx, &id).await?;
     let (id, living, rule) =
         (loaded.project.id, loaded.matter.id, load_procurement_thresholds(&ctx, &loaded.place_path()).await?);
+    let shown = form.read_shown();
+
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let before = uow.get(id)?;
         civic::build::project::check_matter_is_construction(&uow.get(living)?).refuse()?;
@@ -140,12 +142,20 @@ pub(super) async fn publish_project(ctx: RequestContext, Path(id): Path<String>,
         let due = procedure::load_project_procedure(uow.tx, living, Some(id))?
             .required_steps_for_budget_change(&before, &after, rule.as_ref(), uow.today)
             .refuse()?;
+        shown.check(&super::forms::list_draft_values(&before))?;
+
         uow.update(&after, AuditVerb::Post)?;
         procedure::create_required_steps(uow, &after, due)?;
         uow.touch_matter_last_activity(living)?;
         Ok(format!("/projects/{id}"))
     })
     .await;
+
+    if matches!(written, Err(Error::Changed(_))) {
+        let draft = FormState::default().showing(&super::forms::list_draft_values(&loaded.project));
+        let show_draft = |form: FormState| super::forms::build_edit_page(&ctx, &loaded, form.completed_from(&draft));
+        return form.respond_or_redisplay_form(written, "title", &ctx, show_draft).await;
+    }
     form.respond_or_redisplay_form(written, "day", &ctx, |form| build_state_page(&ctx, &loaded, form)).await
 }
 

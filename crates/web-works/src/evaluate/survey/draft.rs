@@ -221,6 +221,11 @@ pub(super) async fn build_draft_page(
     ];
     let villages = list_villages(ctx, data).await?;
 
+    if form.is_valid() {
+        form = form.replacing(&list_source_values(&data.survey));
+    }
+    form = form.showing_content(&data.survey.questionnaire());
+
     Ok(Page(DraftPage {
         villages: villages.into_iter().map(|village| (village.id.to_string(), village.name)).collect(),
         readings: list_readings(details, &mut form, &w),
@@ -266,8 +271,14 @@ pub(super) async fn replace_questions(
 
     let written = async {
         let (id, (imported, source)) = (data.survey.id, read_questions(&form, Some(&data.survey), corrections).await?);
+        let shown = form.read_shown();
+
         idempotent_write(&ctx, role, &form, move |uow| {
-            let draft = uow.get(id)?.with_questions(&imported, &source).refuse()?;
+            let before = uow.get(id)?;
+            let draft = before.clone().with_questions(&imported, &source).refuse()?;
+            shown.check(&list_source_values(&before))?;
+            shown.check_content(&before.questionnaire())?;
+
             uow.update(&draft, AuditVerb::Change)?;
             Ok(format!("/surveys/{id}/keep"))
         })
@@ -291,12 +302,23 @@ pub(super) async fn open_survey(ctx: RequestContext, Path(id): Path<String>, mut
     let offered = list_villages(&ctx, &data).await?.into_iter().map(|village| village.id);
     let chosen: Vec<PlaceId> = offered.filter(|id| form.has_value("villages", &id.to_string())).collect();
 
+    let shown = form.read_shown();
+
     let written = idempotent_write(&ctx, role, &form, move |uow| {
-        let mut draft = uow.get(id)?.with_days(from, until, uow.today).refuse()?;
+        let before = uow.get(id)?;
+        let mut draft = before.clone().with_days(from, until, uow.today).refuse()?;
         draft.details.chosen_villages.clone_from(&chosen);
         open_questionnaire(uow, draft, size.map(|n| (n, method.as_str())), limit.as_ref())?;
+
+        shown.check_content(&before.questionnaire())?;
         Ok(format!("/surveys/{id}"))
     })
     .await;
     form.respond_or_redisplay_form(written, "coverage", &ctx, |form| build_draft_page(&ctx, &data, form)).await
+}
+
+fn list_source_values(draft: &Survey) -> FormState {
+    FormState::default()
+        .with_value("title", draft.title.clone().unwrap_or_default())
+        .with_value("text", &draft.details.source)
 }

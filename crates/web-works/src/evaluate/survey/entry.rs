@@ -96,11 +96,7 @@ fn build_page(
         lines.push(w.t2("survey-entry-own", "name", &own.name, "letters", &own.letters));
         lines.extend(describe_site_visit(own, &w).into_iter().chain(describe_marks(&data.survey, at, &w)));
         if form.is_valid() {
-            form =
-                own.evidence.iter().fold(
-                    form.with_value("name", &own.name).with_value("description", &own.description),
-                    |form, id| form.with_value("evidence", id.to_string()),
-                );
+            form = form.showing(&list_entry_values(Some(own)));
         }
         let shown = matters.iter().filter(|one| own.state == SubjectState::Brand && own.evidence.contains(&one.id));
         cases.extend(shown.filter_map(|one| {
@@ -152,13 +148,26 @@ pub(super) async fn save_entry(ctx: RequestContext, Path(id): Path<String>, mut 
         return build_page(&ctx, &data, &entrant, &matters, form).render_unprocessable();
     };
     let (id, entry) = (data.survey.id, Subject { description, ..Subject::new(entrant.body.place, name) });
+    let shown = form.read_shown();
+
     let written = idempotent_write(&ctx, Some(entrant.body.role), &form, move |uow| {
         // The first matter gives the picture.
         let (pairs, mut evidence) =
             (load_photo_pairs(uow.tx, &ticked)?, ticked.iter().map(|one| one.id).collect::<Vec<_>>());
         pairs.first().ok_or(SurveyRefusal::NoPhoto).refuse()?;
         evidence.sort_by_key(|own| pairs.iter().all(|pair| pair.matter != *own));
-        let entered = uow.get(id)?.enter(Subject { evidence, ..entry.clone() }, uow.today, uow.chance).refuse()?;
+
+        let survey = uow.get(id)?;
+        let stored = list_entry_values(survey.subjects.iter().find(|subject| subject.place == entry.place));
+        let typed = Subject { evidence, ..entry.clone() };
+        let is_unchanged = shown.check(&list_entry_values(Some(&typed))).is_ok();
+
+        let entered = survey.enter(typed, uow.today, uow.chance).refuse()?;
+        shown.check(&stored)?;
+        if is_unchanged {
+            return Err(Error::invalid("form-unchanged", Some("form")));
+        }
+
         uow.update(&entered, AuditVerb::Change)?;
         Ok(format!("/surveys/{id}/entry"))
     })
@@ -167,4 +176,11 @@ pub(super) async fn save_entry(ctx: RequestContext, Path(id): Path<String>, mut 
         Ok(build_page(&ctx, &data, &entrant, &matters, form))
     })
     .await
+}
+
+fn list_entry_values(entry: Option<&Subject>) -> FormState {
+    let Some(entry) = entry else { return FormState::default() };
+    let texts = FormState::default().with_value("name", &entry.name).with_value("description", &entry.description);
+
+    entry.evidence.iter().fold(texts, |form, id| form.with_value("evidence", id.to_string()))
 }

@@ -59,16 +59,7 @@ pub(super) async fn show_new_form(ctx: RequestContext, Path(number): Path<String
 
 pub(super) async fn show_edit_form(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (one, loaded, _) = load_authorised_bookable_resource(&ctx, &id).await?;
-    // A browser's time field takes two digits for the hour.
-    let time = |minute: u16| format!("{:02}:{:02}", minute / 60, minute % 60);
-    let form = FormState::empty(&ctx.app)
-        .with_value("name", one.offer.name)
-        .with_value("keeper", one.offer.keeper)
-        .with_value("contact", one.offer.contact)
-        .with_value("rules", one.offer.rules.unwrap_or_default())
-        .with_value("opens", time(one.offer.opens))
-        .with_value("closes", time(one.offer.closes))
-        .with_value("shut", if one.open { "" } else { "1" });
+    let form = FormState::empty(&ctx.app).showing(&list_bookable_values(&one));
     build_bookable_form_page(&ctx, &loaded, Some(one.id), form).render_ok()
 }
 
@@ -92,7 +83,10 @@ async fn save_bookable(
             law::parse_bookable_details(&BookableDetailsForm { name, keeper, contact, rules, opens, closes }, &others)?;
         let id = own.unwrap_or_else(|| uow.new_id());
         if own.is_some() {
-            let changed = BookableResource { offer, open: !typed.has_value("shut", "1"), ..uow.get(id)? };
+            let before = uow.get(id)?;
+            typed.read_shown().check(&list_bookable_values(&before))?;
+
+            let changed = BookableResource { offer, open: !typed.has_value("shut", "1"), ..before };
             uow.update(&changed, AuditVerb::Change)?;
         } else {
             let one = law::create_bookable(&uow.get(facility)?, offer, id).refuse()?;
@@ -118,4 +112,19 @@ pub(super) async fn create_bookable(
 pub(super) async fn update_bookable(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (one, loaded, role) = load_authorised_bookable_resource(&ctx, &id).await?;
     save_bookable(&ctx, (loaded, role), Some(one.id), form).await
+}
+
+fn list_bookable_values(bookable: &BookableResource) -> FormState {
+    // A browser's time field takes two digits for the hour.
+    let time = |minute: u16| format!("{:02}:{:02}", minute / 60, minute % 60);
+    let offer = &bookable.offer;
+
+    FormState::default()
+        .with_value("name", &offer.name)
+        .with_value("keeper", &offer.keeper)
+        .with_value("contact", &offer.contact)
+        .with_value("rules", offer.rules.clone().unwrap_or_default())
+        .with_value("opens", time(offer.opens))
+        .with_value("closes", time(offer.closes))
+        .with_value("shut", if bookable.open { "" } else { "1" })
 }

@@ -105,8 +105,9 @@ async fn build_form_page(
     }))
 }
 
-fn prefill_from_convention_terms(form: FormState, terms: &UpkeepAgreementTerms) -> FormState {
-    form.with_value("parties", &terms.parties)
+fn list_term_values(terms: &UpkeepAgreementTerms) -> FormState {
+    FormState::default()
+        .with_value("parties", &terms.parties)
         .with_value("area", &terms.area)
         .with_value("what", &terms.what)
         .with_value("how_often", &terms.how_often)
@@ -182,7 +183,7 @@ pub(super) async fn show_new_form(
             if before.facility != loaded.facility.id {
                 return Err(Error::NotFound);
             }
-            form = prefill_from_convention_terms(form.with_value("replaces", id.to_string()), &before.terms);
+            form = form.with_value("replaces", id.to_string()).completed_from(&list_term_values(&before.terms));
         }
         None => {
             let sheet = &loaded.facility.sheet;
@@ -237,7 +238,7 @@ pub(super) async fn show_edit_form(ctx: RequestContext, Path(id): Path<String>) 
     if !found.one.allows(ConventionStep::Edit) {
         return Ok(redirect_see_other(&format!("/conventions/{}", found.one.id)));
     }
-    let form = prefill_from_convention_terms(FormState::empty(&ctx.app), &found.one.terms);
+    let form = FormState::empty(&ctx.app).showing(&list_term_values(&found.one.terms));
     build_form_page(&ctx, &found.loaded, form, Some(&found.one)).await?.render_ok()
 }
 
@@ -247,9 +248,12 @@ pub(super) async fn update_draft(ctx: RequestContext, Path(id): Path<String>, mu
     let Some(terms) = parse_terms_form(&ctx, &found.loaded, &mut form).await? else {
         return again(form).await?.render_unprocessable();
     };
-    let id = found.one.id;
+    let (id, shown) = (found.one.id, form.read_shown());
     let written = idempotent_write(&ctx, role, &form, move |uow| {
-        let edited = uow.get(id)?.edit_terms(terms.clone()).refuse()?;
+        let before = uow.get(id)?;
+        let edited = before.edit_terms(terms.clone()).refuse()?;
+        shown.check(&list_term_values(&before.terms))?;
+
         uow.update(&edited, AuditVerb::Change)?;
         Ok(format!("/conventions/{id}/edit?kept=1"))
     })
@@ -264,11 +268,13 @@ pub(super) async fn activate_convention(
     mut form: FormState,
 ) -> Result<Response> {
     let (found, role) = load_authorised_convention(&ctx, &id).await?;
-    let id = found.one.id;
+    let (id, shown) = (found.one.id, form.read_shown());
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         let draft = uow.get(id)?;
         let standing = convention::list_by_facility(uow.tx, draft.facility)?;
         let made = try_putting_in_force(uow.tx, &draft, &standing, uow.today)?;
+        shown.check(&list_term_values(&draft.terms))?;
+
         if let Some(before) = standing.iter().find(|other| other.allows(ConventionStep::Replace)) {
             uow.update(&before.mark_replaced(&made, uow.today).refuse()?, AuditVerb::End)?;
         }
@@ -282,11 +288,9 @@ pub(super) async fn activate_convention(
     if let Some(done) = form.catch_refusal_as_field_error(written, "meeting", &ctx)? {
         return Ok(done);
     }
-    let mut shown = prefill_from_convention_terms(FormState::empty(&ctx.app), &found.one.terms);
-    for (name, text) in form.errors() {
-        shown.add_error(name, text.clone());
-    }
-    build_form_page(&ctx, &found.loaded, shown, Some(&found.one)).await?.render_unprocessable()
+
+    let form = form.completed_from(&FormState::default().showing(&list_term_values(&found.one.terms)));
+    build_form_page(&ctx, &found.loaded, form, Some(&found.one)).await?.render_unprocessable()
 }
 
 #[derive(Template)]

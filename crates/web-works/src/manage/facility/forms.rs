@@ -327,7 +327,11 @@ fn build_edit_page(ctx: &RequestContext, loaded: &FacilityData, form: FormState)
 }
 
 fn prefill_from_details(ctx: &RequestContext, sheet: &FacilityDetails) -> FormState {
-    FormState::empty(&ctx.app)
+    FormState::empty(&ctx.app).showing(&list_detail_values(sheet))
+}
+
+fn list_detail_values(sheet: &FacilityDetails) -> FormState {
+    FormState::default()
         .with_value("name", &sheet.name)
         .with_value("kind", sheet.kind.as_str())
         .with_value("spot", &sheet.spot)
@@ -382,7 +386,7 @@ where
             &after,
             None,
         )?;
-        if let Some(matter) = after.matter {
+        if let Some(matter) = after.matter.filter(|_| after != before) {
             uow.touch_matter_last_activity(matter)?;
         }
         Ok(format!("/f/{}", after.number))
@@ -391,14 +395,9 @@ where
     if let Some(done) = form.catch_refusal_as_field_error(written, field, ctx)? {
         return Ok(done);
     }
-    // Fill the fields that this form did not send with their stored values.
-    let mut shown = form.clone();
-    for (name, value) in prefill_from_details(ctx, &loaded.facility.sheet).pairs() {
-        if name != "form" && !form.pairs().iter().any(|(typed, _)| typed == name) {
-            shown = shown.with_value(name, value);
-        }
-    }
-    build_edit_page(ctx, &loaded, shown).render_unprocessable()
+
+    let form = form.completed_from(&prefill_from_details(ctx, &loaded.facility.sheet));
+    build_edit_page(ctx, &loaded, form).render_unprocessable()
 }
 
 pub(super) async fn update_facility(
@@ -413,8 +412,11 @@ pub(super) async fn update_facility(
     let (Some(sheet), true) = (sheet, form.is_valid()) else {
         return build_edit_page(&ctx, &loaded, form).render_unprocessable();
     };
+    let shown = form.read_shown();
+
     apply_facility_change(&ctx, &number, form, AuditVerb::Change, "name", move |_, before| {
-        before.edit(sheet.clone()).refuse()
+        let edited = before.edit(sheet.clone()).refuse()?;
+        shown.check(&list_detail_values(&before.sheet)).map(|()| edited)
     })
     .await
 }
@@ -427,13 +429,8 @@ pub(super) async fn add_photos(
     let (loaded, _) = load_authorised_facility(&ctx, &number).await?;
     let photos = save_photos(&ctx, &mut form, "photo", (1, FACILITY_PHOTOS_MAX)).await?;
     if !form.is_valid() {
-        let mut shown = form.clone();
-        for (name, value) in prefill_from_details(&ctx, &loaded.facility.sheet).pairs() {
-            if name != "form" {
-                shown = shown.with_value(name, value);
-            }
-        }
-        return build_edit_page(&ctx, &loaded, shown).render_unprocessable();
+        let form = form.completed_from(&prefill_from_details(&ctx, &loaded.facility.sheet));
+        return build_edit_page(&ctx, &loaded, form).render_unprocessable();
     }
     apply_facility_change(&ctx, &number, form, AuditVerb::Change, "photo", move |uow, before| {
         let mut ids = Vec::new();

@@ -9,7 +9,7 @@ use axum::response::Response;
 use civic::people::place::PlaceCode;
 use civic::people::standing::{StaffRole, Visibility, role_representing_place_level};
 use civic::programme::announcement::{
-    self as law, AnnouncementStep, CorrectionInput, NewAnnouncementInput, PLAIN_TEXT_CHARS_MAX,
+    self as law, Announcement, AnnouncementStep, CorrectionInput, NewAnnouncementInput, PLAIN_TEXT_CHARS_MAX,
 };
 use civic::programme::attachment::{ATTACHMENTS_MAX, Attachments};
 use civic::programme::disclosure::Disclosure;
@@ -193,15 +193,23 @@ pub(super) async fn show_correction_form(ctx: RequestContext, Path(id): Path<Str
     if !loaded.noun.on(ctx.today).allows(AnnouncementStep::correcting(details.disclosure.is_some())) {
         return Ok(redirect_see_other(&format!("/announcements/{id}")));
     }
-    let one = &loaded.noun;
-    let form = FormState::empty(&ctx.app)
-        .with_value("plain", one.plain.as_str())
-        .with_value("until", one.until.max(ctx.today).to_string());
-    let form = form.with_value("happens", one.happens.map(|day| day.to_string()).unwrap_or_default());
 
-    let original = one.original.as_deref().unwrap_or_default();
-    let typed = details.booked.as_deref().and_then(|booked| original.strip_prefix(booked.trim())).unwrap_or(original);
-    build_correction_page(&ctx, &loaded, details, form.with_value("original", typed.trim())).render_ok()
+    let form = FormState::empty(&ctx.app)
+        .showing(&list_announcement_values(&loaded.noun, details.booked.as_deref()))
+        .with_replaced_value("until", loaded.noun.until.max(ctx.today).to_string());
+    build_correction_page(&ctx, &loaded, details, form).render_ok()
+}
+
+/// `booked` is the part of the original text that the cash book wrote.
+fn list_announcement_values(announcement: &Announcement, booked: Option<&str>) -> FormState {
+    let original = announcement.original.as_deref().unwrap_or_default();
+    let typed = booked.and_then(|booked| original.strip_prefix(booked.trim())).unwrap_or(original);
+
+    FormState::default()
+        .with_value("plain", announcement.plain.as_str())
+        .with_value("until", announcement.until.to_string())
+        .with_value("happens", announcement.happens.map(|day| day.to_string()).unwrap_or_default())
+        .with_value("original", typed.trim())
 }
 
 /// Corrects an announcement. The previous text stays visible.
@@ -238,10 +246,12 @@ pub(super) async fn correct_announcement(
             happens,
             reason: form.value("reason").to_owned(),
         };
-        let id = loaded.noun.id;
+        let (id, shown, booked) = (loaded.noun.id, form.read_shown(), details.booked.clone());
         let written = idempotent_write(&ctx, role, &form, move |uow| {
             let old = uow.get(id)?;
             let (next, correction) = old.apply_correction(&typed, uow.new_id(), uow.today, uow.now)?;
+            shown.check(&list_announcement_values(&old, booked.as_deref()))?;
+
             if let Some(disclosed) = disclosure::find_by_announcement(uow.tx, id)? {
                 disclosed.check_minimum_display_period(next.until).refuse()?;
                 if let Some(days) = days.clone().filter(|_| correction.has_new_details()) {

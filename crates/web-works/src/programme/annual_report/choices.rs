@@ -25,12 +25,13 @@ pub(super) struct ChoicesView {
     pub others: Vec<ChoiceGroup>,
 }
 
-/// `None` if the office changed no tick of this edition. The form can have shown none, or those of another subject or year.
-pub(super) fn read_changed_ticks(form: &FormState, edition: &AnnualReport) -> Option<Vec<ReportItem>> {
+/// A draft keeps the ticks that the form showed. `None` leaves a new edition the choice of its own months.
+pub(super) fn read_ticks(form: &FormState, edition: &AnnualReport) -> Option<Vec<ReportItem>> {
     let stored = edition.told.as_ref().filter(|_| form.has_value("ticks_of", &edition.id.to_string()))?;
     let ticked: Vec<_> = form.all_values("told").filter_map(ReportItem::parse).collect();
 
-    (ticked.len() != stored.len() || stored.iter().any(|told| !ticked.contains(told))).then_some(ticked)
+    let has_changed = ticked.len() != stored.len() || stored.iter().any(|told| !ticked.contains(told));
+    if has_changed { Some(ticked) } else { (!edition.is_public()).then(|| stored.clone()) }
 }
 
 /// The results month by month, then the bases and the brands.

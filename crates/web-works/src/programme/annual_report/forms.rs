@@ -1,6 +1,6 @@
 //! Drafts and publishes a report.
 
-use super::choices::{ChoicesView, read_changed_ticks};
+use super::choices::{ChoicesView, read_ticks};
 use super::{ReportSubject, list_own_subjects, load_report};
 use app::programme::narrative::count_and_save;
 use app::{Error, OrRefuse, Result};
@@ -55,6 +55,28 @@ fn authorise_author(ctx: &RequestContext, subject: Option<&ReportSubject>) -> Re
     )
 }
 
+/// What the form shows of the edition that it continues.
+pub(super) fn list_edition_values(edition: &AnnualReport) -> FormState {
+    let mut form = FormState::default()
+        .with_value("opening", &edition.opening)
+        .with_value("problems", &edition.problems)
+        .with_value("next_steps", &edition.next_steps);
+
+    for (name, text) in PARAGRAPH_FIELDS.iter().zip(edition.paragraphs.iter().flatten()) {
+        form.push_value(name, text);
+    }
+    if let Some(told) = &edition.told {
+        form.push_value("ticks_of", &edition.id.to_string());
+        told.iter().for_each(|ticked| form.push_value("told", &ticked.to_string()));
+    }
+
+    if edition.is_public() {
+        return form;
+    }
+    form.with_value("month", format_month(edition.until))
+        .with_value("reason", edition.reason.clone().unwrap_or_default())
+}
+
 /// Begins with the texts of the edition that the link names, or else of this year's last one, so that saving loses none.
 pub(super) async fn show_form(ctx: RequestContext, asked: FormState) -> Result<Response> {
     let subjects = list_own_subjects(&ctx).await?;
@@ -66,26 +88,19 @@ pub(super) async fn show_form(ctx: RequestContext, asked: FormState) -> Result<R
             .await
             .and_then(|(loaded, own)| Ok((own.ok_or(Error::Forbidden)?.key, loaded.noun.until.year())))?,
     };
-    let mut form = FormState::empty(&ctx.app).with_value("month", format_month(until));
-    if let Some(one) = ctx.read_transaction(move |tx| Ok(annual_report::list_editions(tx, key, year)?.pop())).await? {
+    let mut form = FormState::empty(&ctx.app);
+    let mut month = until;
+
+    let last = ctx.read_transaction(move |tx| Ok(annual_report::list_editions(tx, key, year)?.pop())).await?;
+    if let Some(edition) = last {
         // A new edition of the running year reaches up to today.
-        let last = if one.is_public() && year == until.year() { until } else { one.until };
-        let reason = one.reason.clone().filter(|_| !one.is_public()).unwrap_or_default();
-        for (name, text) in PARAGRAPH_FIELDS.iter().zip(one.paragraphs.iter().flatten()) {
-            form.push_value(name, text);
+        if !edition.is_public() || year != until.year() {
+            month = edition.until;
         }
-        if let Some(told) = &one.told {
-            form.push_value("ticks_of", &one.id.to_string());
-            told.iter().for_each(|ticked| form.push_value("told", &ticked.to_string()));
-        }
-        form = form
-            .with_value("subject", one.subject_id().to_string())
-            .with_replaced_value("month", format_month(last))
-            .with_value("reason", reason)
-            .with_value("opening", one.opening)
-            .with_value("problems", one.problems)
-            .with_value("next_steps", one.next_steps);
+        form = form.showing(&list_edition_values(&edition)).with_value("subject", edition.subject_id().to_string());
     }
+
+    let form = form.with_replaced_value("month", format_month(month));
     build_page(&ctx, &subjects, form).await?.render_ok()
 }
 
@@ -104,7 +119,11 @@ pub(super) async fn save_draft(ctx: RequestContext, form: FormState) -> Result<R
         let last = editions.pop();
         let mut draft = AnnualReport::continue_or_begin(last.as_ref(), uow.new_id(), key, until)
             .with_texts(|name| typed.value(name))?;
-        if let Some(told) = last.and_then(|edition| read_changed_ticks(&typed, &edition)) {
+
+        if let Some(edition) = &last {
+            typed.read_shown().check(&list_edition_values(edition))?;
+        }
+        if let Some(told) = last.and_then(|edition| read_ticks(&typed, &edition)) {
             draft = draft.with_told(told).refuse()?;
         }
         Ok(format!("/annual-reports/{}", count_and_save(uow, draft, AuditVerb::Change)?.id))
@@ -116,8 +135,13 @@ pub(super) async fn save_draft(ctx: RequestContext, form: FormState) -> Result<R
 pub(super) async fn publish_report(ctx: RequestContext, Path(id): Path<String>, form: FormState) -> Result<Response> {
     let (loaded, own) = load_report(&ctx, &id).await?;
     let (id, role) = (loaded.noun.id, authorise_author(&ctx, own.as_ref().filter(|own| own.may_publish))?);
-    idempotent_write(&ctx, role, &form, move |uow| {
-        let public = uow.get(id)?.publish().refuse()?;
+    let shown = form.read_shown();
+
+    let written = idempotent_write(&ctx, role, &form, move |uow| {
+        let draft = uow.get(id)?;
+        let public = draft.clone().publish().refuse()?;
+        shown.check_content(&list_edition_values(&draft).pairs())?;
+
         let earlier = annual_report::list_editions(uow.tx, (public.place, public.organisation), public.until.year())?;
         count_and_save(uow, public, AuditVerb::Post)?;
         for listed in earlier.iter().filter(|edition| edition.state == CaseStudyState::Published) {
@@ -126,6 +150,10 @@ pub(super) async fn publish_report(ctx: RequestContext, Path(id): Path<String>, 
             uow.update(&AnnualReport { state: CaseStudyState::Corrected, ..whole }, AuditVerb::Correct)?;
         }
         Ok(format!("/annual-reports/{id}"))
+    })
+    .await;
+    form.respond_or_redisplay_form(written, "form", &ctx, |form| {
+        super::pages::build_report_page(&ctx, loaded, own, form)
     })
     .await
 }

@@ -14,13 +14,14 @@ use civic::token::StrEnum;
 use importers::report_file::{BRAND_ROW, CASE_ROW, hundredths_per_unit};
 use paper::sheet::SheetCell;
 use store::programme::annual_report;
+use web::parts::place::EntityWithPlace;
 use web::{
     ExportFormat, FormState, Page, PageLayout, RequestContext, export_list, render_pdf_or_docx, wants_pdf_or_docx,
 };
 
 #[derive(Template)]
 #[template(path = "programme/annual_report/report.html")]
-struct ReportPage {
+pub(super) struct ReportPage {
     layout: PageLayout,
     form: FormState,
     one: AnnualReport,
@@ -96,38 +97,42 @@ pub(super) async fn show_report(ctx: RequestContext, Path(id): Path<String>, ask
         return export_figures(&ctx, format, loaded.noun).await;
     }
 
-    let one = loaded.noun.clone();
-    let w = ctx.locale();
+    let Page(page) = build_report_page(&ctx, loaded, own, FormState::empty(&ctx.app)).await?;
+    if !wants_pdf_or_docx(&asked) {
+        return Page(page).render_ok();
+    }
 
+    let (app, path) = (ctx.app.clone(), format!("/annual-reports/{}", page.one.id));
+    let url = ctx.read_transaction(move |tx| Ok(app.absolute_url_for_tx_county(tx, &path)?)).await?;
+    let sheet = page.document.into_printable(&ctx, ctx.locale().t1("annual-check-at", "url", url)).await?;
+
+    render_pdf_or_docx(&ctx, &asked, "annual-report", sheet).await
+}
+
+pub(super) async fn build_report_page(
+    ctx: &RequestContext,
+    loaded: EntityWithPlace<AnnualReport>,
+    subject: Option<super::ReportSubject>,
+    form: FormState,
+) -> Result<Page<ReportPage>> {
+    let (report, w) = (loaded.noun.clone(), ctx.locale());
     let (document, mut other_editions) = ctx
         .read_transaction(move |tx| {
             Ok((
-                ReportDocument::compose(tx, &one, &w)?,
-                annual_report::list_editions(tx, (one.place, one.organisation), one.until.year())?,
+                ReportDocument::compose(tx, &report, &w)?,
+                annual_report::list_editions(tx, (report.place, report.organisation), report.until.year())?,
             ))
         })
         .await?;
-    if wants_pdf_or_docx(&asked) {
-        let (app, path) = (ctx.app.clone(), format!("/annual-reports/{}", loaded.noun.id));
-        let url = ctx.read_transaction(move |tx| Ok(app.absolute_url_for_tx_county(tx, &path)?)).await?;
-        return render_pdf_or_docx(
-            &ctx,
-            &asked,
-            "annual-report",
-            document.into_printable(&ctx, ctx.locale().t1("annual-check-at", "url", url)).await?,
-        )
-        .await;
-    }
     other_editions.retain(|other| other.is_public() && other.id != loaded.noun.id);
-    let (layout, form, may_edit) = (loaded.page_layout(&ctx), FormState::empty(&ctx.app), own.is_some());
-    Page(ReportPage {
-        layout,
-        form,
+
+    Ok(Page(ReportPage {
+        layout: loaded.page_layout(ctx),
+        form: form.showing_content(&super::forms::list_edition_values(&loaded.noun).pairs()),
         one: loaded.noun,
         document,
         other_editions,
-        may_edit,
-        may_publish: own.is_some_and(|own| own.may_publish),
-    })
-    .render_ok()
+        may_edit: subject.is_some(),
+        may_publish: subject.is_some_and(|subject| subject.may_publish),
+    }))
 }

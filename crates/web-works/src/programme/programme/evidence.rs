@@ -140,11 +140,15 @@ async fn build_page(
     }))
 }
 
+fn list_evidence_values(editable: &[EvidenceLinkView]) -> FormState {
+    FormState::default().with_value("evidence", evidence_link::format_links_field(editable))
+}
+
 async fn prefill_form(ctx: &RequestContext, loaded: &AuthorisedTask) -> Result<FormState> {
     let editable = if loaded.may_finish { loaded.task.evidence.clone() } else { Vec::new() };
-    let field = evidence_link::format_links_field(&load_views(ctx, editable).await?);
+    let stored = list_evidence_values(&load_views(ctx, editable).await?);
 
-    Ok(FormState::empty(&ctx.app).with_value("evidence", field).with_value("warns", "1"))
+    Ok(FormState::empty(&ctx.app).showing(&stored).with_value("warns", "1"))
 }
 
 pub(super) async fn show_manage_task_page(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
@@ -181,9 +185,15 @@ pub(super) async fn record_task_evidence(
         && !form.has_value("fits", "1")
         && views.iter().all(|one| measure_fit(&loaded.task, one) == 0);
 
-    let id = loaded.task.id;
+    let (id, shown) = (loaded.task.id, form.read_shown());
     let written = idempotent_write(&ctx, loaded.role, &form, move |uow| {
         let before = uow.get(id)?;
+        // Anybody else only adds to the list.
+        if may_finish && before.allows(TaskStep::Show) {
+            let views = evidence_link::load_link_views(uow.tx, &before.evidence, &w, uow.today)?;
+            shown.check(&list_evidence_values(&views))?;
+        }
+
         let circle = involvement::load_circle(uow.tx, &before)?;
         for link in links.iter().filter(|link| !before.evidence.contains(link)) {
             circle.check_counts(&involvement::load_work(uow.tx, *link)?).refuse()?;

@@ -5,7 +5,7 @@ use super::offers::{Offer, cut_to_thing, list_links, list_offers, name_route};
 use super::plan::{Step, draw, pick};
 use super::run::{Actor, Outcome, Run};
 use super::state::SentForm;
-use super::{changes, desk, self_serving, way_back};
+use super::{changes, desk, edits, self_serving, way_back};
 use crate::page::Page;
 use civic::people::standing::StaffRole;
 use civic::token::StrEnum;
@@ -51,6 +51,7 @@ const ACTS: &[Act] = &[
     Act { name: "stray-later", phase: Phase::AfterDesks, play: send_any_form },
     Act { name: "check", phase: Phase::AfterDesks, play: check },
     Act { name: "form-back", phase: Phase::Apart, play: way_back::send_and_take_back },
+    Act { name: "form-edit", phase: Phase::Apart, play: edits::send_as_edit },
     Act { name: "own-back", phase: Phase::Apart, play: self_serving::take_back_own_step },
     Act { name: "offices", phase: Phase::Apart, play: self_serving::staff_offices },
     Act { name: "on-paper", phase: Phase::Apart, play: self_serving::sign_on_paper },

@@ -9,6 +9,7 @@ mod answers;
 mod changes;
 mod desk;
 mod duties;
+mod edits;
 mod filler;
 mod forbidden;
 mod index;
@@ -113,6 +114,7 @@ fn a_fixed_sample_and_all_found_failures_run_clean() {
         simulate(start, acts::play_drawn, draw(1, &start.route), &report);
         simulate(start, self_serving::play, draw(1, &start.route), &report);
         simulate(start, way_back::play, 0, &report);
+        simulate(start, edits::play, 0, &report);
     }
 
     let report = conclude(report, &routes);
@@ -168,6 +170,20 @@ fn every_recorded_form_is_taken_back_or_final() {
     share_out(|nth| starts.get(nth).map(|start| simulate(start, way_back::play, 0, &report)));
 
     report.lock().unwrap().print_ways_back();
+    conclude(report, &[]);
+}
+
+#[test]
+#[ignore = "simulate: ./x simulate --edits"]
+fn every_recorded_edit_keeps_other_work() {
+    let routes = list_chosen_routes();
+    let starts: Vec<_> = routes.iter().flat_map(|route| index::list_entries(route)).map(|entry| &entry.start).collect();
+    state::replay(starts.iter().copied());
+
+    let report = Mutex::new(Report::default());
+    share_out(|nth| starts.get(nth).map(|start| simulate(start, edits::play, 0, &report)));
+
+    println!("forms that edit: {:?}", report.lock().unwrap().edits);
     conclude(report, &[]);
 }
 

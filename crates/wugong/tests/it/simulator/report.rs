@@ -54,6 +54,8 @@ pub struct Report {
     duties: BTreeMap<String, DutyOutcome>,
     /// The best outcome of each route that staff sent.
     ways_back: BTreeMap<String, WayBackOutcome>,
+    /// The routes whose forms were seen to edit.
+    pub edits: BTreeSet<String>,
     pub faults: BTreeSet<String>,
 }
 
@@ -70,6 +72,7 @@ impl Report {
     /// Returns the kinds of fault that are new.
     pub fn add(&mut self, route: &str, log: &Log) -> Vec<String> {
         self.runs += 1;
+        self.edits.extend(log.is_edit.then(|| route.to_owned()));
         if let Some(outcome) = &log.way_back {
             let best = self.ways_back.entry(route.to_owned()).or_insert_with(|| outcome.clone());
             *best = outcome.min(best).clone();

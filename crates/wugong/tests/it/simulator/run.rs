@@ -71,6 +71,7 @@ pub struct Log {
     pub are_desks_worked_off: bool,
     pub requests: usize,
     pub way_back: Option<super::way_back::WayBackOutcome>,
+    pub is_edit: bool,
 }
 
 pub struct Run {
