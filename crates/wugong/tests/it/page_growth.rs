@@ -108,6 +108,10 @@ const WIDE_QUERIES: &[(&str, &str)] = &[
     ("n.door = 'idea' AND n.matter_id < $3", "from the places, the county's list of ideas would read every matter"),
     ("FROM waiver w JOIN matter m", "from the places, the county's list of the few waivers would read every matter"),
     ("(NOT $10 OR m.id IN (SELECT c.matter_id", "the filter for results with a case lists the county's few cases once"),
+    (
+        "shelf IN ('open', 'private') AND shelf_on <= $4",
+        "from the places, the county's board would read every old promise",
+    ),
 ];
 
 struct Cost {

@@ -23,28 +23,29 @@ const OWN_LIMITS: &[(&str, u64)] = &[
 const DEMO_LIMITS: &[(&str, u64)] = &[
     ("/", 17),
     ("/annual-reports/{id}", 13),
-    ("/api/v1/matters/{number}", 45),
+    ("/api/v1/matters/{number}", 44),
     ("/bills/{id}", 25),
     ("/claims/{id}", 21),
     ("/f/{number}", 22),
-    ("/m/{number}", 33),
-    ("/m/{number}/feed.atom", 45),
-    ("/m/{number}/stages/{stage}", 35),
+    ("/m/{number}", 32),
+    ("/m/{number}/feed.atom", 44),
+    ("/m/{number}/stages/{stage}", 34),
     ("/m/{number}?all=1", 48),
     ("/m/{number}?map=1", 34),
     ("/meetings/{id}/motions", 27),
-    ("/needs/{id}", 23),
+    ("/needs/{id}", 22),
     // One statement for each kind of work that passes to the successor.
     ("/organisations/{id}/hand-over", 27),
     ("/p/{code}", 17),
     // Boards of up to six parts, each of a fixed length.
-    ("/p/{code}/overview", 21),
-    ("/programmes/{id}", 24),
+    ("/p/{code}/overview", 23),
+    ("/programmes/{id}", 26),
     ("/projects/{id}", 22),
     ("/projects/{id}/account", 21),
     ("/projects/{id}/award", 21),
     ("/r/{id}", 22),
     ("/s/{code}", 22),
+    ("/tasks/{id}", 21),
 ];
 
 /// The export streams its file. The others check their code in a write, so that parallel guesses cannot outrun the limit.

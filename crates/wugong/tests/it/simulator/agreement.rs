@@ -68,7 +68,7 @@ impl Run {
         let list = self.read(&format!("/p/{}/matters", self.find_village_code()));
         let matters: Vec<(Uuid, String, String)> = self.query(
             "SELECT id, number, phase || ',' || COALESCE(caveat, '') || ',' || COALESCE(open_stage, '') FROM matter
-             WHERE number IS NOT NULL AND merged_into IS NULL ORDER BY moved_at DESC, id LIMIT 2",
+             WHERE county_id = $1 AND number IS NOT NULL AND merged_into IS NULL ORDER BY moved_at DESC, id LIMIT 2",
         );
 
         for (id, number, tokens) in matters {
