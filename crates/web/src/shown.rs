@@ -151,7 +151,7 @@ impl FormState {
         *self = std::mem::take(self).with_shown(&shown);
     }
 
-    /// What follows the label of an option that somebody else has just chosen.
+    /// Returns a suffix for the option that somebody else has just saved, and an empty text for any other.
     pub fn mark_current_choice(&self, name: &str, option: &str) -> &str {
         let is_current = self.current_choices.iter().any(|(field, value)| field == name && value == option);
         if is_current { &self.current_choice_mark } else { "" }

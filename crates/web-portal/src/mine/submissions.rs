@@ -96,7 +96,7 @@ impl SubmissionRelatedData {
         w.join_list(&[&back, &office.unwrap_or_default(), step, &hours.unwrap_or_else(|| self.format_deadline(due))])
     }
 
-    /// What follows the status: who has the need and until when, or its answer.
+    /// The line after the status. It gives the need's handler and deadline, or its answer.
     fn describe_news(&self, need: &Need) -> String {
         let (w, about) = (&self.w, TicketId::Need(need.id));
         if let Some(became) = self.ideas.iter().find(|one| one.need.id == need.id).and_then(|one| one.became.as_ref()) {
