@@ -106,13 +106,19 @@ struct Tally {
     refused: usize,
 }
 
+struct DraftLevy {
+    path: String,
+    /// What the form that posts it says it showed.
+    shown: String,
+}
+
 /// A village with something to contend for, and the answers so far.
 pub struct Contest {
     pub cash: Cash,
-    /// The paths of the accepted road, of a gift that waits, and of six drafts of levies.
+    /// The paths of the accepted road and of a gift that waits.
     project: String,
     late_gift: String,
-    levies: Vec<String>,
+    levies: Vec<DraftLevy>,
     /// The number of an income that was booked on public money, and that people correct fen by fen.
     mistake: i64,
     /// A distribution with the number of its batch, and the number of a payment of one yuan.
@@ -169,7 +175,10 @@ impl Contest {
         let [from, until] = ["03-01", "08-31"].map(|day| format!("{}-{day}", town.today().year() + 1));
         let levies = ["门口塘清淤", "村口装路灯", "东巷修沟", "晒场硬化", "祠堂前栽树", "水井加盖"].map(|title| {
             let plan = levy::plan(&keeper, &town.public_matter(town.hamlet, title), &(6 + lot.below(6)).to_string());
-            levy::drafted(plan.set("from", &from).set("until", &until))
+            let path = levy::drafted(plan.set("from", &from).set("until", &until));
+            let forms = keeper.get(&format!("{path}/keep")).ok().forms();
+            let shown = forms.iter().find_map(|form| form.value("shown")).unwrap().to_owned();
+            DraftLevy { path, shown }
         });
         let bill = |n: usize| match PAYEES[n % PAYEES.len()] {
             (name, true) => (None, BillForm { person: name.into(), ..BillForm::default() }),
@@ -350,14 +359,17 @@ impl Wave<'_> {
             (4, None) => self.claim(What::Claim, SCHEMES[either]),
             (4, Some(claim)) => self.pay(claim),
             (5, Some(claim)) if self.n > 1 => judge(claim, ["confirm", "dispute"][either], position),
-            (6, Some(_)) => {
-                Sent::new(What::Other, Who::Keeper, format!("{levy}/keep"), &[("step", "amend"), ("reason", "再商量")])
-            }
+            (6, Some(_)) => Sent::new(
+                What::Other,
+                Who::Keeper,
+                format!("{}/keep", levy.path),
+                &[("step", "amend"), ("reason", "再商量")],
+            ),
             (7, Some(_)) => {
                 let (home, person) = self.lot.pick(&contest.people).unwrap();
                 let field = format!("code-{person}");
                 let fields = [("step", "marks"), (field.as_str(), ["a", ""][either])];
-                Sent::new(What::Other, Who::Keeper, format!("{levy}/households/{home}"), &fields)
+                Sent::new(What::Other, Who::Keeper, format!("{}/households/{home}", levy.path), &fields)
             }
             _ => self.correct(month),
         }
@@ -499,8 +511,8 @@ impl Wave<'_> {
     }
 }
 
-fn post(levy: &str) -> Sent {
-    Sent::new(What::PostLevy, Who::Keeper, format!("{levy}/keep"), &[("step", "post")])
+fn post(levy: &DraftLevy) -> Sent {
+    Sent::new(What::PostLevy, Who::Keeper, format!("{}/keep", levy.path), &[("step", "post"), ("shown", &levy.shown)])
 }
 
 /// The village confirms or disputes the payment at a position.
