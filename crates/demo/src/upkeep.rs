@@ -73,7 +73,9 @@ fn generate_milestones(uow: &mut UnitOfWork<'_, '_>, project: &Project, supervis
 
 /// Creates a due inspection, one finished and one open work order, money for them, and a bookable room or tool.
 fn generate_upkeep(uow: &mut UnitOfWork<'_, '_>, one: &Facility) -> Result<(), Error> {
-    let (today, doer) = (uow.today, one.sheet.manager.as_str());
+    let today = uow.today;
+    let keepers = store::manage::keeper::Keepers::load(uow.tx, [one])?;
+    let doer = keepers.find_name(one, today).unwrap_or("村委会");
     let form = InspectionPlanForm {
         what: "有没有松动、破损",
         doer,

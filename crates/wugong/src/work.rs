@@ -296,7 +296,9 @@ impl Worker {
                     .map_err(|error| format!("erased.log: {error}"))
             }
             store::decide::promise::source::PROMISE_BACKFILL_JOB_KIND => {
-                app::decide::promise::backfill_promises(&self.0, county).map_err(|error| format!("{error:?}"))
+                app::decide::promise::backfill_promises(&self.0, county)
+                    .and_then(|()| app::manage::keeper::upgrade_keepers(&self.0, county))
+                    .map_err(|error| format!("{error:?}"))
             }
             store::manage::roster::SHIFT_REMINDER_JOB_KIND => self.queue_shift_reminder(county, job),
             store::search::REBUILD_INDEX_JOB_KIND => {
@@ -482,8 +484,7 @@ impl Worker {
             app::share::honour::expire_honours,
         ];
         let (mut done, mut failed) = (0, app::nightly_counts::run_nightly_counts(&self.0, county).map_err(to_anyhow));
-        let more: [Sweep; 7] = [
-            app::manage::keeper::name_new_keepers,
+        let more: [Sweep; 6] = [
             app::intake::deadline::set_missing_deadlines,
             app::build::resource::erase_expired_offerers,
             app::lifecycle::matter::followers::queue_progress_messages,

@@ -9,6 +9,7 @@ use super::{
 use crate::answer::json_response;
 use crate::shape::manage::{Convention, Facility, Roster, RosterLine, Turn};
 use crate::shape::{List, Problem};
+use app::manage::keeper::format_keeper;
 use app::{Error, Result};
 use axum::extract::Path;
 use axum::response::Response;
@@ -21,6 +22,7 @@ use civic::people::responsibility::ResponsibilitySubjectKind;
 use civic::people::standing::{Action, Visibility};
 use civic::token::StrEnum;
 use store::Tx;
+use store::manage::keeper::Keepers;
 use store::manage::{convention, facility, roster};
 use store::people::place;
 use web::{FormState, MenuEntry, RequestContext, Route};
@@ -41,7 +43,8 @@ pub(super) fn routes() -> Vec<Route> {
     ]
 }
 
-fn facility_to_json(row: facility::ListedFacility) -> Facility {
+fn facility_to_json(ctx: &RequestContext, keepers: &Keepers, row: facility::ListedFacility) -> Facility {
+    let manager = format_keeper(keepers, &row.facility, ctx.today, &ctx.locale());
     let (one, own) = (row.facility.clone(), row.facility.sheet);
     let address = api_url("facilities", &one.number);
     Facility {
@@ -51,7 +54,7 @@ fn facility_to_json(row: facility::ListedFacility) -> Facility {
         place: row.official_place_name,
         spot: own.spot,
         owner: own.owner,
-        manager: own.manager,
+        manager,
         upkeep: own.mode.as_str().to_owned(),
         yearly_fen: own.yearly_cost.map(Fen::as_i64),
         state: one.state.as_str().to_owned(),
@@ -72,12 +75,13 @@ fn facility_to_json(row: facility::ListedFacility) -> Facility {
 pub(crate) async fn facilities(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let after = parse_query_param(&asked, "after", FacilityId::parse)?;
-    let rows = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
-        Ok(facility::list_by_place(tx, innermost_place_id(ancestors)?, None, None, after, PAGE_ITEMS_MAX + 1)?)
+    let (keepers, rows) = read_rows_for_requested_place(&ctx, &asked, move |tx, ancestors| {
+        let rows = facility::list_by_place(tx, innermost_place_id(ancestors)?, None, None, after, PAGE_ITEMS_MAX + 1)?;
+        Ok((Keepers::load(tx, rows.iter().map(|row| &row.facility))?, rows))
     })
     .await?;
     let mark = |last: &facility::ListedFacility| last.facility.id.to_string();
-    render_public_rows_as_json_page((&ctx, &asked, &["at"]), rows, mark, facility_to_json)
+    render_public_rows_as_json_page((&ctx, &asked, &["at"]), rows, mark, |row| facility_to_json(&ctx, &keepers, row))
 }
 
 /// Loads a facility by the public number from the URL, and runs `read` in the same transaction.
@@ -114,8 +118,9 @@ where
     params(("number" = String, Path, description = "The public number of a facility")),
     responses((status = 200, body = Facility), (status = 404, body = Problem)))]
 pub(crate) async fn one_facility(ctx: RequestContext, Path(number): Path<String>) -> Result<Response> {
-    let (row, ()) = read_public_facility(&ctx, &number, |_, _| Ok(())).await?;
-    json_response(&facility_to_json(row))
+    let load_keepers = |tx: &mut Tx<'_>, id: FacilityId| tx.get(id).and_then(|facility| Keepers::load(tx, [&facility]));
+    let (row, keepers) = read_public_facility(&ctx, &number, load_keepers).await?;
+    json_response(&facility_to_json(&ctx, &keepers, row))
 }
 
 fn upkeep_agreement_to_json(one: Agreed) -> Convention {

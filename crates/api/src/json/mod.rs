@@ -90,10 +90,10 @@ fn innermost_place_id(ancestors: &[Place]) -> Result<PlaceId> {
 }
 
 /// Reads the rows of a list. `read` receives the requested place and its ancestors, innermost first.
-async fn read_rows_for_requested_place<T, F>(ctx: &RequestContext, asked: &FormState, read: F) -> Result<Vec<T>>
+async fn read_rows_for_requested_place<T, F>(ctx: &RequestContext, asked: &FormState, read: F) -> Result<T>
 where
     T: Send + 'static,
-    F: Fn(&mut Tx<'_>, &[Place]) -> Result<Vec<T>> + Send + 'static,
+    F: Fn(&mut Tx<'_>, &[Place]) -> Result<T> + Send + 'static,
 {
     let (code, today) = (find_query_param(asked, "at"), ctx.today);
     ctx.read_transaction(move |tx| {

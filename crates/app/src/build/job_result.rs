@@ -66,7 +66,7 @@ impl JobResult {
             spot: ancestors.first().map_or_else(unknown, |place| place.name.clone()),
             owner: unknown(),
             user: matter.beneficiaries.clone().unwrap_or_else(unknown),
-            manager: keeper.to_owned(),
+            typed_keeper: keeper.to_owned(),
             contact: find_village(&ancestors)
                 .and_then(|village| village.phone.clone())
                 .unwrap_or_else(|| keeper.to_owned()),
@@ -88,6 +88,9 @@ impl JobResult {
 
 /// A keeper from the register gets the facility's duties and rights.
 pub fn insert_facility_with_keeper(uow: &mut UnitOfWork<'_, '_>, facility: &Facility) -> Result<()> {
-    uow.insert(facility, AuditVerb::Create)?;
-    store::manage::keeper::assign_named_keeper(uow, facility)?.refuse()
+    let mut facility = facility.clone();
+    let keeper = store::manage::keeper::take_named_organisation(uow.tx, &mut facility)?;
+
+    uow.insert(&facility, AuditVerb::Create)?;
+    store::manage::keeper::assign_keeper(uow, &facility, keeper.as_ref())?.refuse()
 }

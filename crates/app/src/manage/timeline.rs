@@ -10,12 +10,14 @@ use civic::manage::roster::Roster;
 use civic::public::filter_public_entities;
 use civic::time::Day;
 use store::Tx;
+use store::manage::keeper::Keepers;
 use store::manage::{convention, facility, inspection, roster};
 
 /// A matter's facilities with their upkeep agreements (conventions), rosters and fault reports.
 #[derive(Clone, Debug, Default)]
 pub struct FacilityUpkeepRecords {
     pub facilities: Vec<Facility>,
+    pub keepers: Keepers,
     /// The facilities' upkeep agreements.
     pub conventions: Vec<UpkeepAgreement>,
     pub rosters: Vec<Roster>,
@@ -29,6 +31,7 @@ pub fn load_facility_upkeep_records(tx: &mut Tx<'_>, matter: MatterId) -> store:
         return Ok(FacilityUpkeepRecords::default());
     }
     Ok(FacilityUpkeepRecords {
+        keepers: Keepers::load(tx, &facilities)?,
         facilities,
         conventions: filter_public_entities(convention::list_by_matter(tx, matter)?),
         rosters: filter_public_entities(roster::list_by_matter(tx, matter)?),
@@ -44,8 +47,8 @@ pub fn build_events(managed: &FacilityUpkeepRecords, w: &Locale, today: Day) -> 
     };
     for one in &managed.facilities {
         let link = |text: &str| EventDetail::Link { href: format!("/f/{}", one.number), text: w.t(text) };
-        let mut details =
-            vec![EventDetail::Text(w.t1("facility-kept-by", "who", &one.sheet.manager)), link("facility-read")];
+        let keeper = super::keeper::format_keeper(&managed.keepers, one, today, w);
+        let mut details = vec![EventDetail::Text(w.t1("facility-kept-by", "who", keeper)), link("facility-read")];
         for roster in managed.rosters.iter().filter(|roster| roster.site.facility() == Some(one.id)) {
             details.push(EventDetail::Link { href: format!("/rosters/{}", roster.id), text: roster.title.clone() });
         }

@@ -88,9 +88,9 @@ pub struct FacilityDetails {
     pub owner: String,
     /// The people who use the facility.
     pub user: String,
-    /// The organisation or office that maintains the facility.
-    pub manager: String,
-    /// How to reach the manager: a duty phone number or a place.
+    /// The name of a keeper outside the register. Empty for an organisation, which keeps by its responsibility.
+    pub typed_keeper: String,
+    /// How to reach the keeper: a duty phone number or a place.
     pub contact: String,
     /// The maintenance standard.
     pub standard: String,
@@ -246,7 +246,7 @@ pub fn parse_facility_details(form: &FacilityForm<'_>) -> Result<FacilityDetails
             spot: spot?,
             owner: owner?,
             user: user?,
-            manager: manager?,
+            typed_keeper: manager?,
             contact: contact?,
             standard: standard?,
             mode: form.mode,
@@ -394,7 +394,7 @@ impl Auditable for Facility {
         sheet.write_text_digest("spot", &own.spot);
         sheet.write_text_digest("owner", &own.owner);
         sheet.write_text_digest("user", &own.user);
-        sheet.write_text_digest("manager", &own.manager);
+        sheet.write_text_digest("manager", &own.typed_keeper);
         sheet.write_text_digest("contact", &own.contact);
         sheet.write_text_digest("standard", &own.standard);
         sheet.write_enum("mode", own.mode);
@@ -444,7 +444,8 @@ impl Public for Facility {
         let sheet = &self.sheet;
         let mut parts = vec![(PublicPartKind::Contact, sheet.contact.clone())];
 
-        parts.extend([&sheet.owner, &sheet.user, &sheet.manager].map(|name| (PublicPartKind::Words, name.clone())));
+        parts
+            .extend([&sheet.owner, &sheet.user, &sheet.typed_keeper].map(|name| (PublicPartKind::Words, name.clone())));
         parts.extend(sheet.at.map(|point| (PublicPartKind::Point, point.to_string())));
         parts.extend(self.photos.iter().map(|photo| (PublicPartKind::Photo, photo.to_string())));
         parts
@@ -468,7 +469,7 @@ impl Facility {
         };
 
         let mut passed = self.clone();
-        passed.sheet.manager = reword(&self.sheet.manager);
+        passed.sheet.typed_keeper = reword(&self.sheet.typed_keeper);
         passed.sheet.contact = reword(&self.sheet.contact);
         (passed != *self).then_some(passed)
     }

@@ -130,6 +130,12 @@ pub fn find_facility_maintainer(matrix: &[Responsibility], day: Day) -> Option<&
         .or(with(ResponsibilityRole::Lead).find(|one| one.organisation.is_some()))
 }
 
+/// Whether an organisation has kept a facility by `day`. From then on, a name that was typed before no longer counts.
+pub fn was_kept_by_organisation(matrix: &[Responsibility], day: Day) -> bool {
+    let has_begun = |line: &Responsibility| line.from <= day && line.is_valid_on(line.from);
+    matrix.iter().any(|line| line.role == ResponsibilityRole::Do && line.organisation.is_some() && has_begun(line))
+}
+
 impl Responsibility {
     pub fn is_valid_on(&self, day: Day) -> bool {
         self.from <= day && self.until.is_none_or(|until| day <= until)

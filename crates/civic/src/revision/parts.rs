@@ -208,7 +208,6 @@ impl Revisable for facility::Facility {
             (single_line_field("spot", facility::FACILITY_LINE_CHARS_MAX), Some(&mut self.sheet.spot)),
             (single_line_field("owner", facility::FACILITY_LINE_CHARS_MAX), Some(&mut self.sheet.owner)),
             (single_line_field("user", facility::FACILITY_LINE_CHARS_MAX), Some(&mut self.sheet.user)),
-            (single_line_field("manager", facility::FACILITY_LINE_CHARS_MAX), Some(&mut self.sheet.manager)),
             (single_line_field("contact", facility::FACILITY_LINE_CHARS_MAX), Some(&mut self.sheet.contact)),
             (multiline_field("standard", facility::FACILITY_TEXT_CHARS_MAX), Some(&mut self.sheet.standard)),
             (single_line_field("cost_source", facility::FACILITY_LINE_CHARS_MAX), self.sheet.cost_source.as_mut()),

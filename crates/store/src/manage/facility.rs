@@ -30,7 +30,7 @@ entity_table! {
             spot: mutable = one.sheet.spot.as_str(),
             owner: mutable "owned_by" = one.sheet.owner.as_str(),
             user: mutable "used_by" = one.sheet.user.as_str(),
-            manager: mutable "kept_by" = one.sheet.manager.as_str(),
+            typed_keeper: mutable "kept_by" = one.sheet.typed_keeper.as_str(),
             contact: mutable = one.sheet.contact.as_str(),
             standard: mutable = one.sheet.standard.as_str(),
             mode: mutable "upkeep_mode" as token = one.sheet.mode.as_str(),
@@ -40,7 +40,8 @@ entity_table! {
             lon: mutable -> Option<i64> = one.sheet.at.map(|at| at.lon),
             lat: mutable = one.sheet.at.map(|at| at.lat),
         } => FacilityDetails {
-            name, kind, spot, owner, user, manager, contact, standard, mode, yearly_cost, cost_source, warranty_until,
+            name, kind, spot, owner, user, typed_keeper, contact, standard, mode, yearly_cost, cost_source,
+            warranty_until,
             at: lon.zip(lat).map(|(lon, lat)| GeoPoint { lon, lat }),
         },
         // Photos are in their own table and are loaded only where they are shown.

@@ -81,10 +81,6 @@ fn propagate_text_correction(
                 uow.update(&Promise { note: Some(new.to_owned()), ..one }, AuditVerb::Correct)?;
             }
         }
-        (EntityKind::Facility, "manager") => {
-            let facility = uow.get(civic::id::FacilityId::from(id))?;
-            crate::manage::keeper::assign_named_keeper(uow, &facility)?.map_err(|_| Error::Clash)?;
-        }
         (EntityKind::Promise, "note") => {
             if let PromiseSource::Point(point) = uow.get(PromiseId::from(id))?.source
                 && let one = uow.get(point)?

@@ -329,7 +329,6 @@ const WALKS: &[(&str, &str)] = &[
         "after an upload of outlines, for the places that lack one",
     ),
     ("SELECT MAX(CASE WHEN o.what ", "two tables have one row a county, and an index holds the unsealed entries alone"),
-    ("SELECT DISTINCT about_id FROM responsibility ", "the worker's sweep at the end of a day"),
     ("WITH named AS ", "places and organisations are some hundred rows"),
     ("SELECT t.village_id, t.township_id, t.phase, ", "it scans its own result: the matters of one range of duties"),
     ("SELECT COALESCE(n.category, 'other'), ", "places are some hundred rows, and their needs are found by index"),

@@ -176,9 +176,11 @@ pub(super) async fn show_job_checks(ctx: RequestContext, Path(number): Path<Stri
         let progress = store::effect::load_matter_progress(tx, about.matter.id)?;
         let mut checks = list_work_checks(tx, &reader, &progress)?;
         checks.extend(list_money_checks(tx, &reader, &rules, &progress)?);
+
+        let keepers = store::manage::keeper::Keepers::load(tx, &progress.facilities)?;
         checks.extend(progress.facilities.iter().map(|one| CheckView {
             heading: w.t("job-keeper"),
-            lines: vec![one.sheet.manager.clone()],
+            lines: vec![app::manage::keeper::format_keeper(&keepers, one, reader.today, &w)],
             href: format!("/f/{}", one.number),
             ..CheckView::default()
         }));

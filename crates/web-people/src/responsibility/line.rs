@@ -87,7 +87,6 @@ pub(super) async fn hand_over_responsibility(
             let (ended, next) = line.hand_over(uow.new_id(), body.as_ref(), day, &matrix, uow.today).refuse()?;
             uow.update(&ended, AuditVerb::End)?;
             uow.insert(&next, AuditVerb::Create)?;
-            store::manage::keeper::name_responsible_keeper(uow, &next)?;
             Ok(format!("{here}?saved=1"))
         })
         .await;
@@ -114,7 +113,6 @@ pub(super) async fn end_responsibility(
             if let Some(predecessor) = line.cancel_hand_over(&matrix, uow.today).filter(|_| ended.is_over(uow.today)) {
                 uow.update(&predecessor, AuditVerb::Change)?;
             }
-            store::manage::keeper::name_responsible_keeper(uow, &ended)?;
             Ok(format!("{here}?saved=1"))
         })
         .await;

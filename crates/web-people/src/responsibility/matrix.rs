@@ -114,7 +114,6 @@ pub(super) async fn create_responsibility(
             (office.map(|id| uow.get(id)).transpose()?, responsibility::list_by_subject(uow.tx, subject.id)?);
         let line = law::assign_role(uow.new_id(), subject, (role, body.as_ref()), day, &matrix, uow.today).refuse()?;
         uow.insert(&line, AuditVerb::Create)?;
-        store::manage::keeper::name_responsible_keeper(uow, &line)?;
         Ok(format!("{here}?saved=1"))
     })
     .await;

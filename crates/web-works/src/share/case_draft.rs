@@ -68,12 +68,14 @@ pub(super) async fn prefill_from_records(ctx: &RequestContext, about: &MatterWit
         let money = tell_money(tx, &matter, result.as_ref(), today, &w)?;
 
         let facilities = facility::list_by_matter(tx, id)?;
-        let keepers = facilities
-            .iter()
-            .map(|facility| w.t2("case-draft-facility", "name", &facility.sheet.name, "who", &facility.sheet.manager));
+        let keepers = store::manage::keeper::Keepers::load(tx, &facilities)?;
+        let kept = facilities.iter().map(|facility| {
+            let keeper = app::manage::keeper::format_keeper(&keepers, facility, today, &w);
+            w.t2("case-draft-facility", "name", &facility.sheet.name, "who", keeper)
+        });
         let households =
             result.as_ref().and_then(|result| Some(w.t1("case-draft-households", "n", result.households?)));
-        let effects: Vec<String> = keepers.chain(households).collect();
+        let effects: Vec<String> = kept.chain(households).collect();
 
         Ok(form
             .clone()

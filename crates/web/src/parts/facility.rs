@@ -35,6 +35,10 @@ impl FacilityData {
     pub fn caption(&self, w: &Locale) -> String {
         w.join_list(&[&self.facility.number.to_string(), &self.facility.sheet.name])
     }
+    pub async fn load_keeper_name(&self, ctx: &RequestContext) -> Result<String> {
+        let (facility, today, w) = (self.facility.clone(), ctx.today, ctx.locale());
+        ctx.read_transaction(move |tx| app::manage::keeper::load_keeper_name(tx, &facility, today, &w)).await
+    }
     /// The page layout data for the facility's place.
     pub fn page_layout(&self, ctx: &RequestContext) -> PageLayout {
         PageLayout::for_place(ctx, &self.ancestors)

@@ -1,17 +1,12 @@
 //! What several pages need about organisations: the path of their work list, and form fields that name them.
 
 use crate::{FormState, Mark, PageLayout, RequestContext};
+use app::people::name_office;
 use app::{Locale, Result};
 use civic::id::OrganisationId;
 use store::people::responsibility;
 
-/// The stored name of the place's own office.
-const OFFICE_NAME: &str = "村委会";
 pub const WORK_LIST_PATH: &str = "/work/organisation";
-
-fn name_office(w: &Locale) -> String {
-    w.vocabulary().reword(OFFICE_NAME).into_owned()
-}
 
 /// Loads the names that a "who does it" field suggests: the register around the user's post, or the user's own organisation.
 pub(crate) async fn load_register_names(ctx: &RequestContext) -> Result<Option<Vec<String>>> {

@@ -261,6 +261,50 @@ fn a_changed_keeper_gets_the_faults() {
 }
 
 #[test]
+fn a_hand_over_renames_the_keeper_on_its_day_without_the_worker() {
+    on_both(|town| {
+        let council = town.put_organisation(OrganisationKind::VillagersCouncil, "柳塆理事会", town.hamlet);
+        let (clerk, facility) = crate::manage::old(town);
+        let number = facility.trim_start_matches("/f/");
+        let pages = [format!("{facility}/plate"), "/facilities".to_owned(), format!("/api/v1/facilities/{number}")];
+
+        let form = clerk.get(&format!("/matrix/facility/{number}")).ok().form_ending(number);
+        form.set("role", "do").set("office", &council.to_string()).set("day", "2026-05-01").send().is(303);
+        for page in &pages {
+            town.visitor().get(page).ok().says("村委会").hides("柳塆理事会");
+        }
+
+        town.at("2026-05-01 9:00");
+        for page in &pages {
+            town.visitor().get(page).ok().says("柳塆理事会");
+        }
+    });
+}
+
+#[test]
+fn the_upgrade_gives_the_faults_to_a_keeper_that_was_only_typed() {
+    on_both(|town| {
+        town.put_organisation(OrganisationKind::VillagersCouncil, "柳塆理事会", town.hamlet);
+        let (_, facility) = crate::manage::old(town);
+        let id =
+            civic::id::FacilityId::from(crate::survey::ids(town, "SELECT id FROM facility WHERE county_id = $1")[0]);
+        town.deed(move |uow| {
+            let mut stored = uow.get(id)?;
+            stored.sheet.typed_keeper = "柳塆理事会".to_owned();
+            uow.update(&stored, civic::record::AuditVerb::Change).map(drop)
+        });
+
+        let county = installation::select_county(&town.db, None).unwrap();
+        app::manage::keeper::upgrade_keepers(&town.app, &county).unwrap();
+
+        assert_eq!(town.read(move |tx| tx.get(id)).sheet.typed_keeper, "");
+        town.visitor().get(&format!("{facility}/plate")).ok().says("柳塆理事会");
+        town.visitor().get(&crate::manage::report(&town.visitor(), &facility, "盖板松了")).ok().says("柳塆理事会");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
 fn a_faults_slip_tells_its_answers_apart() {
     on_both(|town| {
         let (office, _) = town.office("养护站", town.township);

@@ -29,7 +29,7 @@ use civic::record::AuditVerb;
 use civic::stage::StageCondition;
 use uuid::Uuid;
 
-/// The job kind that runs `backfill`. The migration queues one for each county.
+/// The job that upgrades stored promises and keepers. The migration queues one for each county.
 pub const PROMISE_BACKFILL_JOB_KIND: &str = "promise";
 
 /// Creates or updates the promise described by `clause`, after its source (such as an answer or a task) was written

@@ -2,6 +2,7 @@
 
 use app::decide::promise::responsible_body_name;
 use app::lifecycle::matter::page_data::MatterPageData;
+use app::manage::keeper::format_keeper;
 use app::{Locale, Result};
 use civic::build::doorstep::HouseholdWorksState;
 use civic::build::final_account::{FinalAccount, FinalAccountState};
@@ -36,6 +37,7 @@ pub fn summarise_stages(ctx: &RequestContext, loaded: &MatterPageData) -> Vec<St
     let work = loaded.after.promises.iter().filter(|one| one.is_work_of(matter, &loaded.needs));
     let work = work.max_by_key(|one| (one.is_open(), one.is_fulfilled(), one.ended, one.state));
     let facility = loaded.managed.facilities.iter().rfind(|one| one.state != FacilityState::Removed);
+    let keeper = facility.map(|facility| format_keeper(&loaded.managed.keepers, facility, ctx.today, &w));
     let project = loaded.built.projects.iter().rfind(|one| one.is_public());
 
     let promise_href = work.map(|one| format!("/promises/{}", one.id));
@@ -54,7 +56,7 @@ pub fn summarise_stages(ctx: &RequestContext, loaded: &MatterPageData) -> Vec<St
             project_href.or(job_href).or(promise_href.clone()),
         ),
         (
-            facility.map_or_else(|| w.t("summary-no-keeper"), |one| w.t1("summary-keeper", "who", &one.sheet.manager)),
+            keeper.map_or_else(|| w.t("summary-no-keeper"), |name| w.t1("summary-keeper", "who", name)),
             facility.map(|one| format!("/f/{}", one.number)),
         ),
         (w.t(choose_verdict_key(matter, work, ctx.today)), promise_href),

@@ -53,7 +53,7 @@ fn list_interested_names(tx: &mut Tx<'_>, about: &Matter, projects: &[Project]) 
         builders.extend(tender.as_ref().and_then(|it| it.chosen_offer()).map(|offer| offer.bidder.clone()));
         others.extend([Some(one.plan.lead.clone()), one.plan.partners.clone()].into_iter().flatten());
     }
-    others.extend(facilities.iter().flat_map(|one| [one.sheet.manager.clone(), one.sheet.owner.clone()]));
+    others.extend(facilities.iter().flat_map(|one| [one.sheet.typed_keeper.clone(), one.sheet.owner.clone()]));
     let built = projects.iter().map(|one| one.id.uuid()).chain([about.id.uuid()]).map(|id| (id, true));
     for (subject, is_built) in built.chain(facilities.iter().map(|one| (one.id.uuid(), false))) {
         for one in store::people::responsibility::list_with_organisations(tx, subject)? {

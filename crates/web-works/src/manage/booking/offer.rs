@@ -51,7 +51,7 @@ pub(super) async fn show_new_form(ctx: RequestContext, Path(number): Path<String
     let name = if sheet.kind == FacilityKind::Venue { sheet.name.as_str() } else { "" };
     let form = FormState::empty(&ctx.app)
         .with_value("name", name)
-        .with_value("keeper", &sheet.manager)
+        .with_value("keeper", loaded.load_keeper_name(&ctx).await?)
         .with_value("contact", &sheet.contact);
     build_bookable_form_page(&ctx, &loaded, None, form.with_value("opens", "08:00").with_value("closes", "21:00"))
         .render_ok()

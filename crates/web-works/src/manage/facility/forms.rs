@@ -4,6 +4,7 @@ use super::datum::convert_to_wgs84;
 use super::load::load_authorised_facility;
 use app::build::job_result::insert_facility_with_keeper;
 use app::intake::need::allocate_public_number;
+use app::manage::keeper::load_keeper_name;
 use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -29,7 +30,7 @@ use store::build::project;
 use store::files::FileKind;
 use store::lifecycle::matter;
 use store::lifecycle::stages::check_gate;
-use store::manage::{facility, inspection};
+use store::manage::{facility, inspection, keeper};
 use store::people::place;
 use store::revision::{self, RevisedPageRef};
 use web::parts::facility::FacilityData;
@@ -326,18 +327,19 @@ fn build_edit_page(ctx: &RequestContext, loaded: &FacilityData, form: FormState)
     })
 }
 
-fn prefill_from_details(ctx: &RequestContext, sheet: &FacilityDetails) -> FormState {
-    FormState::empty(&ctx.app).showing(&list_detail_values(sheet))
+async fn prefill_from_details(ctx: &RequestContext, loaded: &FacilityData) -> Result<FormState> {
+    let keeper = loaded.load_keeper_name(ctx).await?;
+    Ok(FormState::empty(&ctx.app).showing(&list_detail_values(&loaded.facility.sheet, &keeper)))
 }
 
-fn list_detail_values(sheet: &FacilityDetails) -> FormState {
+fn list_detail_values(sheet: &FacilityDetails, keeper: &str) -> FormState {
     FormState::default()
         .with_value("name", &sheet.name)
         .with_value("kind", sheet.kind.as_str())
         .with_value("spot", &sheet.spot)
         .with_value("owner", &sheet.owner)
         .with_value("user", &sheet.user)
-        .with_value("manager", &sheet.manager)
+        .with_value("manager", keeper)
         .with_value("contact", &sheet.contact)
         .with_value("standard", &sheet.standard)
         .with_value("mode", sheet.mode.as_str())
@@ -353,7 +355,7 @@ pub(super) async fn show_edit_form(ctx: RequestContext, Path(number): Path<Strin
     if !loaded.facility.allows(FacilityStep::Edit) {
         return Ok(redirect_see_other(&loaded.href()));
     }
-    let form = prefill_from_details(&ctx, &loaded.facility.sheet);
+    let form = prefill_from_details(&ctx, &loaded).await?;
     build_edit_page(&ctx, &loaded, form).render_ok()
 }
 
@@ -376,9 +378,6 @@ where
         let after = step(uow, &before)?;
         facility::replace_photos(uow.tx, id, &after.photos)?;
         uow.update(&after, verb)?;
-        if after.sheet.manager != before.sheet.manager {
-            store::manage::keeper::assign_named_keeper(uow, &after)?.refuse()?;
-        }
         revision::record_text_revisions(
             uow,
             RevisedPageRef { page: id.uuid(), place: after.place, matter: after.matter },
@@ -396,7 +395,7 @@ where
         return Ok(done);
     }
 
-    let form = form.completed_from(&prefill_from_details(ctx, &loaded.facility.sheet));
+    let form = form.completed_from(&prefill_from_details(ctx, &loaded).await?);
     build_edit_page(ctx, &loaded, form).render_unprocessable()
 }
 
@@ -412,11 +411,20 @@ pub(super) async fn update_facility(
     let (Some(sheet), true) = (sheet, form.is_valid()) else {
         return build_edit_page(&ctx, &loaded, form).render_unprocessable();
     };
-    let shown = form.read_shown();
+    let (shown, w) = (form.read_shown(), ctx.locale());
 
-    apply_facility_change(&ctx, &number, form, AuditVerb::Change, "name", move |_, before| {
-        let edited = before.edit(sheet.clone()).refuse()?;
-        shown.check(&list_detail_values(&before.sheet)).map(|()| edited)
+    apply_facility_change(&ctx, &number, form, AuditVerb::Change, "name", move |uow, before| {
+        let mut edited = before.edit(sheet.clone()).refuse()?;
+        let keeper_name = load_keeper_name(uow.tx, before, uow.today, &w)?;
+        shown.check(&list_detail_values(&before.sheet, &keeper_name))?;
+
+        if sheet.typed_keeper == keeper_name {
+            edited.sheet.typed_keeper.clone_from(&before.sheet.typed_keeper);
+        } else {
+            let organisation = keeper::take_named_organisation(uow.tx, &mut edited)?;
+            keeper::assign_keeper(uow, &edited, organisation.as_ref())?.refuse()?;
+        }
+        Ok(edited)
     })
     .await
 }
@@ -429,7 +437,7 @@ pub(super) async fn add_photos(
     let (loaded, _) = load_authorised_facility(&ctx, &number).await?;
     let photos = save_photos(&ctx, &mut form, "photo", (1, FACILITY_PHOTOS_MAX)).await?;
     if !form.is_valid() {
-        let form = form.completed_from(&prefill_from_details(&ctx, &loaded.facility.sheet));
+        let form = form.completed_from(&prefill_from_details(&ctx, &loaded).await?);
         return build_edit_page(&ctx, &loaded, form).render_unprocessable();
     }
     apply_facility_change(&ctx, &number, form, AuditVerb::Change, "photo", move |uow, before| {

@@ -1,6 +1,7 @@
 //! The facility register of a place: each facility with its state and its maintainer.
 
 use app::Result;
+use app::manage::keeper::format_keeper;
 use axum::response::Response;
 use civic::id::FacilityId;
 use civic::manage::facility::{FacilityKind, FacilityState};
@@ -8,6 +9,7 @@ use civic::people::place::list_place_ids;
 use civic::people::standing::{Action, Visibility};
 use civic::token::StrEnum;
 use store::manage::facility::{self, ListedFacility};
+use store::manage::keeper::Keepers;
 use web::parts::place::{build_list_address, read_at_requested_place};
 use web::pattern::{Cell, Column, Head, Link, List, ListQuery, ListWords, TagKind, Views, move_to_place};
 use web::{FormState, PageLayout, RequestContext};
@@ -36,11 +38,14 @@ pub(super) async fn list_facilities(ctx: RequestContext, asked: FormState) -> Re
     let state = FacilityState::parse(asked.value("state"));
     let after = FacilityId::parse(asked.value("after"));
     let query = ListQuery::parse(&asked);
-    let (ancestors, found) = read_at_requested_place(&ctx, &asked, move |tx, own, _| {
+    let (ancestors, (found, keepers)) = read_at_requested_place(&ctx, &asked, move |tx, own, _| {
         let searched = |row: &ListedFacility| format!("{} {}", row.facility.number, row.facility.sheet.name);
-        query.load(tx, Views { all: &VIEWS, open: state }, after, &searched, |tx, state, after, rows_max| {
-            facility::list_by_place(tx, own.id, kind, state, after, rows_max)
-        })
+        let found =
+            query.load(tx, Views { all: &VIEWS, open: state }, after, &searched, |tx, state, after, rows_max| {
+                facility::list_by_place(tx, own.id, kind, state, after, rows_max)
+            })?;
+        let keepers = Keepers::load(tx, found.rows.iter().map(|row| &row.facility))?;
+        Ok((found, keepers))
     })
     .await?;
 
@@ -70,6 +75,8 @@ pub(super) async fn list_facilities(ctx: RequestContext, asked: FormState) -> Re
         Cell::new(w.enum_label(row.facility.state)).tagged(choose_tag_kind(row.facility.state))
     });
     list.add_column(Column::fact("column-place").exported_as("list-place"), |row| row.place_name.clone());
-    list.add_column(Column::fact("column-keeper").exported_as("list-kept"), |row| row.facility.sheet.manager.clone());
+    list.add_column(Column::fact("column-keeper").exported_as("list-kept"), |row| {
+        format_keeper(&keepers, &row.facility, ctx.today, &w)
+    });
     list.respond(layout).await
 }

@@ -163,13 +163,13 @@ fn build_origin_links(around: &FacilityPageData, w: &Locale, today: Day) -> Vec<
     links
 }
 
-fn build_record(ctx: &RequestContext, facility: &Facility, href: &str, may_keep: bool) -> Record {
+fn build_record(ctx: &RequestContext, facility: &Facility, keeper: String, href: &str, may_keep: bool) -> Record {
     let w = ctx.locale();
     let sheet = &facility.sheet;
     let mut record = Record::new(&sheet.name, &w);
     record.set_state(w.enum_label(facility.state), super::list::choose_tag_kind(facility.state));
     record.head.facts = vec![facility.number.to_string(), w.enum_label(sheet.kind), sheet.spot.clone()];
-    record.add_fact("column-keeper", sheet.manager.clone());
+    record.add_fact("column-keeper", keeper);
     record.add_fact("facility-who", sheet.contact.clone());
 
     let may_edit = may_keep && facility.allows(FacilityStep::Edit);
@@ -271,7 +271,7 @@ pub(super) async fn show_facility(
     let map =
         web::map::figure::render_small_map(&ctx, one.sheet.at.filter(|_| one.state != FacilityState::Removed)).await?;
 
-    let mut record = build_record(&ctx, one, &href, keeps);
+    let mut record = build_record(&ctx, one, loaded.load_keeper_name(&ctx).await?, &href, keeps);
     record.add_fact("fact-inspected", well.map(|note| w.format_day(&note.noted_on, &today)));
     record.corrections =
         revision::build_history_link(&ctx, RevisablePageKind::Facility, &one.number, &path, around.revised);
@@ -418,7 +418,7 @@ pub(super) async fn print_facility_sign(
         organ: format_letterhead(&loaded.ancestors),
         name: one.sheet.name.clone(),
         number: one.number.to_string(),
-        manager: one.sheet.manager.clone(),
+        manager: loaded.load_keeper_name(&ctx).await?,
         contact: one.sheet.contact.clone(),
         qr,
         layout: PageLayout::for_place(&ctx, &loaded.ancestors).with_print_style(if small {

@@ -54,7 +54,7 @@ pub(super) async fn show_new_form(
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_facility(&ctx, &number).await?;
     let mut form = FormState::empty(&ctx.app)
-        .with_value("doer", &loaded.facility.sheet.manager)
+        .with_value("doer", loaded.load_keeper_name(&ctx).await?)
         .with_value("interval", InspectionInterval::Month.as_str());
     if let Some(id) = InspectionPlanId::parse(asked.value("copy")) {
         let model = ctx.read_transaction(move |tx| Ok(tx.get(id)?)).await?;
