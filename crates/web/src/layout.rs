@@ -4,13 +4,15 @@ use super::menu::Menu;
 use super::request_context::{DisplayMode, RequestContext, Theme};
 use super::submitted_form::{ResendOption, SubmittedForm};
 use crate::error_labels::name_questions_in_errors;
-use crate::pattern::Head;
+use crate::parts::matter_link::link_matter;
+use crate::pattern::{Head, Link};
 use app::footer::FooterLink;
 use app::{Error, Lang, Locale, Result};
 use askama::Template;
 use askama::filters::{Escaper, Html};
 use axum::http::{HeaderValue, Method, StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use civic::lifecycle::matter::Matter;
 use civic::people::standing::StaffRole;
 use civic::time::Day;
 
@@ -68,6 +70,8 @@ pub struct PageLayout {
     /// URL of the feedback and complaint form for this page and its place (requirement AF13).
     pub opinion: String,
     pub menu: Menu,
+    /// The matter to which the page belongs.
+    pub matter: Option<Link>,
     pub offers_next_task: bool,
     /// The history in which staff can correct the thing on this page.
     pub way_back: Option<String>,
@@ -169,6 +173,7 @@ impl PageLayout {
             back: form_urlencoded::byte_serialize(ctx.here.as_bytes()).collect(),
             opinion: crate::parts::need::build_procedure_feedback_url(&ctx.path),
             menu,
+            matter: None,
             offers_next_task: super::next_task::should_offer_next_task(ctx),
             history: None,
             way_back: crate::parts::revision::find_way_back_href(ctx),
@@ -189,6 +194,13 @@ impl PageLayout {
             ctx.use_vocabulary(civic::people::vocabulary::Vocabulary::of(ancestors));
         }
         Self::new(ctx).with_place_header_and_phone(&crate::parts::place::build_place_header(ancestors))
+    }
+
+    /// Names the page's matter with its status above the title.
+    #[must_use]
+    pub fn with_matter<'m>(mut self, matter: impl Into<Option<&'m Matter>>) -> Self {
+        self.matter = matter.into().and_then(|matter| link_matter(matter, &self.w));
+        self
     }
 
     /// Shows the place `brand` in the page header, with its village's phone number if it has one.

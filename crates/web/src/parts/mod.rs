@@ -20,6 +20,7 @@ pub mod levy;
 pub mod levy_signer;
 pub mod matrix_permissions;
 pub mod matter;
+pub mod matter_link;
 pub mod meeting;
 pub mod milestone;
 pub mod month_end;

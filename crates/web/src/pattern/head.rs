@@ -74,6 +74,8 @@ pub struct Head {
     pub title: String,
     /// Whether the title is set in the Song face, as on pages that are shown to guests.
     pub is_display: bool,
+    /// The first crumb of a page that belongs to a matter.
+    pub matter: Option<Link>,
     pub crumbs: Vec<Link>,
     /// The last crumb, which is no link.
     pub location: Option<String>,
@@ -126,12 +128,18 @@ impl Head {
         self.folds.push(Fold { label: w.t("board-export"), links: links.into() });
     }
 
-    /// Adds what the menu knows about this page: the list above it, or the further pages of an entry.
+    /// Adds what the layout knows about this page: its matter or the list above it, and the further pages of a menu entry.
     pub fn add_menu_links(&mut self, layout: &PageLayout) {
         self.add_more(layout.menu.list_related_links(), &layout.w);
-        if self.crumbs.is_empty() {
+        self.matter.clone_from(&layout.matter);
+        if self.crumbs.is_empty() && self.matter.is_none() {
             self.crumbs.extend(layout.menu.find_list_above());
         }
+    }
+
+    fn list_crumbs(&self) -> Vec<&Link> {
+        let is_other = |crumb: &&Link| self.matter.as_ref().is_none_or(|matter| matter.href != crumb.href);
+        self.matter.iter().chain(self.crumbs.iter().filter(is_other)).collect()
     }
 
     fn has_buttons(&self) -> bool {

@@ -23,6 +23,8 @@ pub struct SubjectWithResponsibilities {
     /// The subject's place and its ancestors, innermost first.
     pub ancestors: Vec<Place>,
     pub title: Title,
+    /// The subject itself, if it is a matter.
+    pub matter: Option<civic::lifecycle::matter::Matter>,
     /// The subject's public number, or a project's id.
     pub key: String,
     pub matrix: Vec<ResponsibilityWithOrganisation>,
@@ -66,9 +68,11 @@ pub fn load_subject_by_key(tx: &mut Tx<'_>, kind: &str, key: &str) -> Result<Sub
 
 /// Loads a subject by id. A draft has no matrix and gives 404.
 pub fn load_subject(tx: &mut Tx<'_>, kind: ResponsibilitySubjectKind, id: Uuid) -> Result<SubjectWithResponsibilities> {
+    let mut own_matter = None;
     let (place, matter, title, key) = match kind {
         ResponsibilitySubjectKind::Matter => {
             let one = tx.get(MatterId::from(id))?;
+            own_matter = Some(one.clone());
             (one.place, Some(one.id), one.to_title(), one.number.ok_or(Error::NotFound)?.to_string())
         }
         ResponsibilitySubjectKind::Project => {
@@ -92,6 +96,7 @@ pub fn load_subject(tx: &mut Tx<'_>, kind: ResponsibilitySubjectKind, id: Uuid) 
         subject: ResponsibilitySubject { kind, id, place, matter },
         ancestors,
         title,
+        matter: own_matter,
         key,
         matrix,
     })
