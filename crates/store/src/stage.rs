@@ -56,6 +56,7 @@ pub struct WaiverListRow {
     pub number: String,
     /// The title of its matter.
     pub title: String,
+    pub status: civic::lifecycle::status::MatterStatus,
     pub place_name: String,
     pub official_place_name: String,
 }
@@ -68,6 +69,7 @@ impl FromRow for WaiverListRow {
             waiver: StageConditionWaiver::from_row(row)?,
             number: row.get()?,
             title: row.get()?,
+            status: crate::lifecycle::status::read_status(row)?,
             place_name: {
                 official = row.get()?;
                 shorten_place_name(&official)
@@ -95,7 +97,7 @@ pub fn list_waivers(tx: &mut Tx<'_>, asked: &WaiverFilter, max: u32) -> Result<V
     tx.fetch_all(
         sql!(
             StageConditionWaiver,
-            "SELECT {w}, m.number, m.title, p.name
+            "SELECT {w}, m.number, m.title, m.phase, m.caveat, m.open_stage, p.name
              FROM waiver w
              JOIN matter m ON m.county_id = w.county_id AND m.id = w.matter_id
              JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id

@@ -70,14 +70,19 @@ pub fn link_to_option(uow: &mut UnitOfWork<'_, '_>, need: NeedId, option: Option
     uow.insert(&new, AuditVerb::Create)
 }
 
-pub type NumberAndTitle = (String, String);
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NamedMatter {
+    pub number: String,
+    pub title: String,
+    pub status: civic::lifecycle::status::MatterStatus,
+}
 
 /// The option that an idea became.
 #[derive(Clone, Debug)]
 pub struct OptionCreatedFromIdea {
     pub title: String,
     /// The matter of the option's topic.
-    pub matter: NumberAndTitle,
+    pub matter: NamedMatter,
     pub fate: IdeaOutcome,
 }
 
@@ -86,25 +91,22 @@ pub struct OptionCreatedFromIdea {
 pub struct ListedIdea {
     pub need: Need,
     /// The idea's own matter, once the committee has published it.
-    pub own: Option<NumberAndTitle>,
-    pub given_for: Option<NumberAndTitle>,
+    pub own: Option<NamedMatter>,
+    pub given_for: Option<NamedMatter>,
     pub became: Option<OptionCreatedFromIdea>,
 }
 
-fn read_number_and_title(row: &mut RowReader<'_>) -> Result<Option<NumberAndTitle>> {
+fn read_named_matter(row: &mut RowReader<'_>) -> Result<Option<NamedMatter>> {
     let (number, title): (Option<String>, Option<String>) = (row.get()?, row.get()?);
-    Ok(number.zip(title))
+    let status = crate::lifecycle::status::read_optional_status(row)?;
+    Ok(number.zip(title).zip(status).map(|((number, title), status)| NamedMatter { number, title, status }))
 }
 
 impl FromRow for ListedIdea {
     const TABLE: &'static str = "need";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        let (need, own, given_for, matter) = (
-            Need::from_row(row)?,
-            read_number_and_title(row)?,
-            read_number_and_title(row)?,
-            read_number_and_title(row)?,
-        );
+        let (need, own, given_for, matter) =
+            (Need::from_row(row)?, read_named_matter(row)?, read_named_matter(row)?, read_named_matter(row)?);
         let (title, withdrawn): (Option<String>, Option<Day>) = (row.get()?, row.get()?);
         let (topic, chosen, any): (_, i64, i64) = (row.get_enum_or_none()?, row.get()?, row.get()?);
         let fate = topic.map(|topic| IdeaOutcome::from_topic_state(withdrawn.is_some(), topic, chosen > 0, any > 0));
@@ -126,7 +128,8 @@ pub fn list_related_ideas(tx: &mut Tx<'_>, key: Uuid) -> Result<Vec<ListedIdea>>
     tx.fetch_all(
         sql!(
             Need,
-            "SELECT {n}, m.number, m.title, g.number, g.title, b.number, b.title, o.title, o.withdrawn_on, t.state,
+            "SELECT {n}, m.number, m.title, m.phase, m.caveat, m.open_stage, g.number, g.title, g.phase, g.caveat, g.open_stage,
+                 b.number, b.title, b.phase, b.caveat, b.open_stage, o.title, o.withdrawn_on, t.state,
                  (SELECT COUNT(*) FROM motion x WHERE x.county_id = $1 AND x.matter_id = o.matter_id AND x.outcome = 'passed' AND x.option_id = o.id),
                  (SELECT COUNT(x.option_id) FROM motion x WHERE x.county_id = $1 AND x.matter_id = o.matter_id AND x.outcome = 'passed'
                  AND x.topic_id = o.topic_id),
@@ -155,7 +158,8 @@ pub fn list_published(
     tx.fetch_all(
         sql!(
             Need,
-            "SELECT {n}, m.number, m.title, g.number, g.title, b.number, b.title, o.title, o.withdrawn_on, t.state,
+            "SELECT {n}, m.number, m.title, m.phase, m.caveat, m.open_stage, g.number, g.title, g.phase, g.caveat, g.open_stage,
+                 b.number, b.title, b.phase, b.caveat, b.open_stage, o.title, o.withdrawn_on, t.state,
                  (SELECT COUNT(*) FROM motion x WHERE x.county_id = $1 AND x.matter_id = o.matter_id AND x.outcome = 'passed' AND x.option_id = o.id),
                  (SELECT COUNT(x.option_id) FROM motion x WHERE x.county_id = $1 AND x.matter_id = o.matter_id AND x.outcome = 'passed'
                  AND x.topic_id = o.topic_id),

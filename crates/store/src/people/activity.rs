@@ -60,6 +60,7 @@ pub struct ListedActivity {
     pub place_name: String,
     /// Title and public number of the matter served, following a merge.
     pub matter: Option<(String, PublicNumber)>,
+    pub matter_status: Option<civic::lifecycle::status::MatterStatus>,
     pub official_place_name: String,
 }
 
@@ -71,7 +72,8 @@ impl FromRow for ListedActivity {
         let place_name = shorten_place_name(&official_place_name);
         let (title, number): (Option<String>, Option<String>) = (row.get()?, row.get()?);
         let number = number.map(|n| PublicNumber::parse(&n).map_err(|_| row.corrupt_error())).transpose()?;
-        Ok(Self { official_place_name, activity, place_name, matter: title.zip(number) })
+        let matter_status = crate::lifecycle::status::read_optional_status(row)?;
+        Ok(Self { official_place_name, activity, place_name, matter: title.zip(number), matter_status })
     }
 }
 
@@ -86,7 +88,8 @@ pub fn list_by_organisation(
     tx.fetch_all(
         sql!(
             Activity,
-            "SELECT {a}, p.name, COALESCE(v.title, m.title), COALESCE(v.number, m.number)
+            "SELECT {a}, p.name, COALESCE(v.title, m.title), COALESCE(v.number, m.number),
+                 COALESCE(v.phase, m.phase), COALESCE(v.caveat, m.caveat), COALESCE(v.open_stage, m.open_stage)
              FROM activity a JOIN place p ON p.county_id = a.county_id AND p.id = a.place_id
                  LEFT JOIN matter m ON m.county_id = a.county_id AND m.id = a.matter_id
                  LEFT JOIN matter v ON v.county_id = m.county_id AND v.id = m.merged_into

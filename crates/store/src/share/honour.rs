@@ -46,7 +46,10 @@ pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<Honour>> 
 /// public number.
 pub fn list_by_resident(tx: &mut Tx<'_>, who: ResidentId) -> Result<Vec<ListedHonour>> {
     tx.fetch_all(
-        sql!(Honour, "SELECT {h}, m.number, m.title FROM honour h JOIN matter m ON m.county_id = h.county_id AND m.id = h.matter_id
+        sql!(
+            Honour,
+            "SELECT {h}, m.number, m.title, m.phase, m.caveat, m.open_stage
+             FROM honour h JOIN matter m ON m.county_id = h.county_id AND m.id = h.matter_id
              WHERE h.county_id = $1 AND h.resident_id = $2 AND h.state <> 'ended' ORDER BY h.id DESC LIMIT 200"
         ),
         args![who],
@@ -61,12 +64,18 @@ pub struct ListedHonour {
     pub number: String,
     /// The title of the matter.
     pub title: String,
+    pub status: civic::lifecycle::status::MatterStatus,
 }
 
 impl FromRow for ListedHonour {
     const TABLE: &'static str = "honour";
     fn from_row(row: &mut RowReader<'_>) -> Result<Self> {
-        Ok(Self { honour: Honour::from_row(row)?, number: row.get()?, title: row.get()? })
+        Ok(Self {
+            honour: Honour::from_row(row)?,
+            number: row.get()?,
+            title: row.get()?,
+            status: crate::lifecycle::status::read_status(row)?,
+        })
     }
 }
 
@@ -80,7 +89,7 @@ pub fn list_for_honour_board(
     tx.fetch_all(
         sql!(
             Honour,
-            "SELECT {h}, m.number, m.title FROM honour h
+            "SELECT {h}, m.number, m.title, m.phase, m.caveat, m.open_stage FROM honour h
              JOIN place p ON p.county_id = h.county_id AND p.id = h.place_id
              JOIN matter m ON m.county_id = h.county_id AND m.id = h.matter_id
              WHERE h.county_id = $1 AND h.state = 'shown' AND h.id < $2 AND m.number IS NOT NULL AND m.title IS NOT NULL

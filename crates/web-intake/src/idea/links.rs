@@ -69,20 +69,21 @@ pub fn describe_idea_outcome(became: &OptionCreatedFromIdea, w: &Locale) -> Stri
     w.t2("idea-became", "option", &became.title, "fate", w.enum_label(became.fate))
 }
 
+pub(crate) fn link_named_matter(matter: &idea::NamedMatter, name: String, note: &str, w: &Locale) -> ListItemLinkView {
+    let text = w.join_list(&[note, &app::lifecycle::matter::format_status(matter.status, w)]);
+    ListItemLinkView { href: format!("/m/{}", matter.number), name, text }
+}
+
 /// Builds links to the idea's option and to the matter for which it was submitted.
 pub(crate) fn build_idea_links(one: &ListedIdea, w: &Locale) -> Vec<ListItemLinkView> {
-    let became = one.became.as_ref().map(|became| ListItemLinkView {
-        href: format!("/m/{}", became.matter.0),
-        name: describe_idea_outcome(became, w),
-        text: became.matter.1.clone(),
-    });
+    let became = one
+        .became
+        .as_ref()
+        .map(|became| link_named_matter(&became.matter, describe_idea_outcome(became, w), &became.matter.title, w));
     let given =
         one.given_for.as_ref().filter(|given| one.became.as_ref().is_none_or(|became| became.matter != **given));
-    let given = given.map(|(number, title)| ListItemLinkView {
-        href: format!("/m/{number}"),
-        name: w.t1("idea-given-for", "title", title),
-        text: number.clone(),
-    });
+    let given =
+        given.map(|given| link_named_matter(given, w.t1("idea-given-for", "title", &given.title), &given.number, w));
     became.into_iter().chain(given).collect()
 }
 
@@ -137,14 +138,13 @@ pub async fn render_matter_ideas(ctx: &RequestContext, loaded: &MatterPageData) 
         Vec::new()
     };
     for one in ideas {
-        let became = one.became.as_ref().filter(|became| became.matter.0 == number);
+        let became = one.became.as_ref().filter(|became| became.matter.number == number);
         match (one.own.as_ref().filter(|_| one.need.is_public()), became) {
             (Some(_), _) if one.need.matter == id => lines.extend(build_idea_links(&one, &w)),
-            (Some((own, title)), became) => lines.push(ListItemLinkView {
-                href: format!("/m/{own}"),
-                name: title.clone(),
-                text: became.map_or_else(|| own.clone(), |became| describe_idea_outcome(became, &w)),
-            }),
+            (Some(published), became) => {
+                let note = became.map_or_else(|| published.number.clone(), |became| describe_idea_outcome(became, &w));
+                lines.push(link_named_matter(published, published.title.clone(), &note, &w));
+            }
             // The idea is not published, but the option that it became is public, so show that.
             (None, Some(became)) => lines.push(ListItemLinkView {
                 href: format!("/m/{number}/stages/decide"),

@@ -9,11 +9,11 @@ mod pool;
 use civic::people::standing::Action;
 use web::{Mark, MenuEntry, Route, Texts};
 
-pub(crate) use links::build_idea_links;
 pub use links::{
     IdeaReader, describe_idea_outcome, find_target_matter, prefill_target_matter, render_idea_links_for_need,
     render_matter_ideas,
 };
+pub(crate) use links::{build_idea_links, link_named_matter};
 
 pub fn routes() -> Vec<Route> {
     vec![

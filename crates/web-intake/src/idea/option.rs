@@ -41,14 +41,14 @@ fn load_idea(tx: &mut Tx<'_>, id: NeedId) -> Result<IdeaData> {
     let need = need::get_excluding_complaints(tx, id)?;
     let (ancestors, links) = (place::ancestors(tx, need.place)?, idea::list_related_ideas(tx, id.uuid())?.pop());
     let named = links.as_ref().and_then(|one| one.given_for.as_ref().or(one.own.as_ref()));
-    let number = named.and_then(|(number, _)| civic::lifecycle::code::PublicNumber::parse(number).ok());
+    let number = named.and_then(|named| civic::lifecycle::code::PublicNumber::parse(&named.number).ok());
     let likely =
         number.map(|number| matter::get_by_number(tx, &number).and_then(|one| matter::get_following_merge(tx, one.id)));
     Ok(IdeaData {
         likely: likely.transpose()?,
         topics: idea::list_open_topics(tx, find_village(&ancestors).ok_or(Error::NotFound)?.id)?,
         fits: check_idea_can_become_option(&need, links.as_ref()).is_ok(),
-        title: links.and_then(|one| one.own).map(|(_, title)| title),
+        title: links.and_then(|one| one.own).map(|matter| matter.title),
         need,
         ancestors,
     })

@@ -10,7 +10,7 @@ use civic::lifecycle::code::PublicNumber;
 use civic::people::place::find_village;
 use civic::people::standing::{Action, Visibility};
 use civic::time::Day;
-use store::intake::idea::{self, ListedIdea};
+use store::intake::idea::{self, ListedIdea, NamedMatter};
 use store::lifecycle::matter;
 use web::parts::place::read_at_requested_place;
 use web::parts::proposal::build_proposal_items;
@@ -44,18 +44,16 @@ struct IdeaListPage {
 }
 
 fn build_row_view(one: &ListedIdea, w: &Locale, today: Day) -> Option<IdeaRowView> {
-    let (need, (number, title)) = (&one.need, one.own.clone().filter(|_| one.need.is_public())?);
+    let (need, NamedMatter { number, title, status }) = (&one.need, one.own.clone().filter(|_| one.need.is_public())?);
     let text = need.public_text.as_deref().filter(|text| *text != title).unwrap_or_default();
-    let given = one.given_for.as_ref().map(|(_, title)| w.t1("idea-given-for", "title", title));
+    let given = one.given_for.as_ref().map(|given| w.t1("idea-given-for", "title", &given.title));
+    let outcome = one.became.as_ref().map(|became| describe_idea_outcome(became, w));
+    let outcome = outcome.or_else(|| app::intake::need::format_adoption(need, w));
+
     Some(IdeaRowView {
         text: text.chars().take(EXCERPT_CHARS_MAX).chain(text.chars().nth(EXCERPT_CHARS_MAX).map(|_| '…')).collect(),
         about: w.join_list(&[&w.format_day(&need.raised, &today), &given.unwrap_or_default()]),
-        state: match (&one.became, app::intake::need::format_adoption(need, w)) {
-            (Some(became), _) => describe_idea_outcome(became, w),
-            (None, Some(adoption)) => adoption,
-            (None, None) if !need.is_open() => w.enum_label(need.state),
-            (None, None) => w.t("mine-need-waits"),
-        },
+        state: w.join_list(&[&app::lifecycle::matter::format_status(status, w), &outcome.unwrap_or_default()]),
         number,
         title,
     })
@@ -96,7 +94,7 @@ pub(super) async fn list_ideas(ctx: RequestContext, asked: FormState) -> Result<
         title: w.t1("ideas-of", "name", &own.name),
         code: own.code.to_string(),
         lines: rows.iter().filter_map(|one| build_row_view(one, &w, ctx.today)).collect(),
-        next: last.map(|(number, _)| format!("{here}&after={number}")),
+        next: last.map(|last| format!("{here}&after={}", last.number)),
         first: paged.then_some(here),
         layout: PageLayout::for_place(&ctx, &places),
     })

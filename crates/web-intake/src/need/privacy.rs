@@ -76,7 +76,6 @@ struct PrivacyPage {
     layout: PageLayout,
     form: FormState,
     number: String,
-    title: String,
     obstacle: Option<String>,
 }
 
@@ -86,9 +85,8 @@ async fn build_page(ctx: &RequestContext, number: &str, form: FormState) -> Resu
     let obstacle = ctx.read_transaction(move |tx| find_staffs_obstacle(tx, &matter, role)).await?;
 
     Ok(Page(PrivacyPage {
-        layout: PageLayout::for_place(ctx, &about.ancestors),
+        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter),
         number: about.number(),
-        title: about.matter.title.unwrap_or_default(),
         obstacle: obstacle.map(|refusal| ctx.locale().refusal_message(&refusal, &ctx.today)),
         form,
     }))

@@ -97,11 +97,10 @@ pub(super) async fn show_proposal(ctx: RequestContext, Path(id): Path<String>, a
             // Once it was an option, that option's fate is the newer word.
             let answered = listed.filter(|listed| listed.need.is_public() && links.option.is_none());
             let own_matter = answered.as_ref().and_then(|listed| listed.own.clone());
-            fate.extend(own_matter.map(|(number, title)| ListItemLinkView {
-                href: format!("/m/{number}"),
-                name: title,
-                text: number,
-            }));
+            fate.extend(
+                own_matter
+                    .map(|matter| crate::idea::link_named_matter(&matter, matter.title.clone(), &matter.number, &w)),
+            );
             let (reply, reason) = answered.map(|listed| (listed.need.reply, listed.need.reason)).unwrap_or_default();
 
             let original = one
