@@ -29,7 +29,6 @@ struct HamletView {
 #[template(path = "decide/findings/reach.html")]
 struct ReachPage {
     layout: PageLayout,
-    number: String,
     title: String,
     hamlets: Vec<HamletView>,
     is_open: bool,
@@ -48,8 +47,7 @@ async fn show_reach(ctx: RequestContext, Path(number): Path<String>) -> Result<R
     let hamlets =
         ctx.read_transaction(move |tx| list_hamlet_reach(tx, &own, today)).await?.into_iter().map(to_view).collect();
     Page(ReachPage {
-        layout: PageLayout::for_place(&ctx, &about.ancestors),
-        number,
+        layout: PageLayout::for_place(&ctx, &about.ancestors).with_matter(&about.matter),
         title: about.title(),
         hamlets,
         is_open: about.matter.allows(MatterStep::Propose),

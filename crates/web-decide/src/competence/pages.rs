@@ -49,7 +49,6 @@ struct DecidingBodyPage {
     layout: PageLayout,
     form: FormState,
     number: String,
-    title: String,
     /// A sentence that summarises the questionnaire's current answers, and says whether the committee gave them or they
     /// are defaults.
     lead: String,
@@ -158,7 +157,6 @@ async fn build_deciding_body_page(
     let lead = if case.rounds.is_empty() { "competence-assumed" } else { "competence-stands" };
     Ok(Page(DecidingBodyPage {
         number: case.matter.number.as_ref().map(ToString::to_string).unwrap_or_default(),
-        title: case.matter.title.clone().unwrap_or_default(),
         lead: w.t1(lead, "what", describe_competence_answers(&w, case.current_answers())),
         open: case.can_change_answers(),
         lawful,
@@ -173,7 +171,7 @@ async fn build_deciding_body_page(
         reaches: asked(case.can_concern_single_hamlet(), reaches),
         levies: asked(case.can_raise_levy(), levies),
         form,
-        layout: PageLayout::for_place(ctx, &case.ancestors),
+        layout: PageLayout::for_place(ctx, &case.ancestors).with_matter(&case.matter),
     }))
 }
 

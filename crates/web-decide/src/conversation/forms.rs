@@ -31,7 +31,6 @@ struct NewConversationPage {
     layout: PageLayout,
     form: FormState,
     number: String,
-    title: String,
 }
 
 async fn build_new_conversation_page(
@@ -42,9 +41,8 @@ async fn build_new_conversation_page(
     Ok(Page(NewConversationPage {
         circle: PolledAudienceNotice::load(ctx, about, Action::KeepConversation).await?,
         number: about.number(),
-        title: about.title(),
         form,
-        layout: PageLayout::for_place(ctx, &about.ancestors),
+        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter),
     }))
 }
 

@@ -163,7 +163,7 @@ pub(super) async fn show_conversation(
         keep: ctx.may_take(&one.on(today), ConversationStep::Review, &path).then(|| format!("{here}/keep")),
         thanks: open && asked.has_value("said", "1"),
         added: asked.has_value("added", "1"),
-        layout: PageLayout::for_place(&ctx, &loaded.about.ancestors),
+        layout: PageLayout::for_place(&ctx, &loaded.about.ancestors).with_matter(&loaded.about.matter),
     };
     Page(page).render_ok()
 }

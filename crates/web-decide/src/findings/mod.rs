@@ -116,7 +116,6 @@ fn load_findings(tx: &mut Tx<'_>, matter: MatterId, w: &Locale, today: Day) -> R
 struct FindingsPage {
     layout: PageLayout,
     number: String,
-    title: String,
     findings: Vec<Finding>,
     answers: bool,
 }
@@ -127,9 +126,8 @@ async fn show_findings(ctx: RequestContext, Path(number): Path<String>) -> Resul
     let findings = ctx.read_transaction(move |tx| load_findings(tx, id, &w, today)).await?;
     let answers = ctx.is_allowed(Action::KeepConversation, &about.place_and_ancestor_ids());
     Page(FindingsPage {
-        layout: PageLayout::for_place(&ctx, &about.ancestors),
+        layout: PageLayout::for_place(&ctx, &about.ancestors).with_matter(&about.matter),
         number: about.number(),
-        title: about.title(),
         findings,
         answers,
     })

@@ -29,6 +29,7 @@ use civic::rules::{DecisionBody, ProxyRule, RuleRef, Rules, RulesInForce, VoteCo
 use civic::steps::Steps;
 use civic::time::Day;
 use civic::title::Title;
+use web::parts::matter_link::link_matter;
 use web::parts::revision::{self};
 use web::pattern::{Link, Record, RecordSubject};
 use web::{FormState, Page, PageLayout, RequestContext, redirect_see_other};
@@ -359,10 +360,7 @@ fn build_record(ctx: &RequestContext, loaded: &MeetingData, w: &Locale) -> Resul
     record.offer_page(coming_day.is_some(), format!("/meetings/{id}/calendar.ics"), "meeting-calendar");
     record.offer_page(!loaded.calls.is_empty(), format!("/meetings/{id}/notice"), "meeting-notice-print");
 
-    let link_matter = |matter: &civic::lifecycle::matter::Matter| {
-        Some(Link::new(format!("/m/{}", matter.number.as_ref()?), matter.title.as_ref()?))
-    };
-    record.related.extend(loaded.matters.iter().filter_map(link_matter));
+    record.related.extend(loaded.matters.iter().filter_map(|matter| link_matter(matter, w)));
     if let Some(before) = meeting.reconvened_from {
         record.add_related(format!("/meetings/{before}"), "meeting-before");
     }

@@ -26,7 +26,6 @@ struct NewPanelPage {
     layout: PageLayout,
     form: FormState,
     number: String,
-    title: String,
     delegates: Vec<(String, String)>,
 }
 
@@ -39,9 +38,8 @@ fn build_new_panel_page(
     Page(NewPanelPage {
         delegates,
         number: about.number(),
-        title: about.title(),
         form,
-        layout: PageLayout::for_place(ctx, &about.ancestors),
+        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter),
     })
 }
 

@@ -194,7 +194,7 @@ pub(super) async fn show_panel(ctx: RequestContext, Path(id): Path<String>, aske
         digest: one.booked.as_ref().map(|booked| booked.book.clone()),
         keep: ctx.is_allowed(Action::KeepPanel, &path).then(|| format!("{}/keep", loaded.href())),
         done: done.into_iter().find(|(word, _)| asked.has_value("done", word)).map(|(_, key)| w.t(key)),
-        layout: PageLayout::for_place(&ctx, &loaded.about.ancestors),
+        layout: PageLayout::for_place(&ctx, &loaded.about.ancestors).with_matter(&loaded.about.matter),
     };
     Page(page).render_ok()
 }
@@ -248,7 +248,7 @@ pub(super) async fn show_verify_draw_page(ctx: RequestContext, Path(id): Path<St
         book,
         number: loaded.panel.drawn.map(|(ticket, _)| format!("{ticket:03}")).unwrap_or_default(),
         script: recount_script_path(),
-        layout: PageLayout::for_place(&ctx, &loaded.about.ancestors),
+        layout: PageLayout::for_place(&ctx, &loaded.about.ancestors).with_matter(&loaded.about.matter),
     };
     Page(page).render_ok()
 }

@@ -24,7 +24,6 @@ struct NewPollPage {
     layout: PageLayout,
     form: FormState,
     number: String,
-    title: String,
     frames: Vec<(String, String)>,
 }
 
@@ -37,10 +36,9 @@ async fn build_new_poll_page(
     Ok(Page(NewPollPage {
         circle: PolledAudienceNotice::load(ctx, about, Action::KeepPoll).await?,
         number: about.number(),
-        title: about.title(),
         frames: SamplingFrame::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
         form,
-        layout: PageLayout::for_place(ctx, &about.ancestors),
+        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter),
     }))
 }
 

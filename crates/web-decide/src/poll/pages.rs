@@ -10,7 +10,6 @@ use axum::response::Response;
 use civic::decide::poll::{self as law, Poll, PollState, PollStep};
 use civic::evaluate::survey::SamplingFrame;
 use civic::money::Fen;
-use civic::people::place::format_full_place_name;
 use civic::people::standing::Action;
 use civic::steps::Steps;
 use store::decide::poll;
@@ -88,8 +87,6 @@ struct PollResultView {
 #[template(path = "decide/poll/poll.html")]
 struct PollPage {
     layout: PageLayout,
-    number: String,
-    place: String,
     title: String,
     said: String,
     extension: Option<String>,
@@ -263,8 +260,6 @@ pub(super) async fn show_poll(ctx: RequestContext, Path(id): Path<String>, asked
     let open = one.on(today).allows(PollStep::Vote);
     let here = loaded.href();
     let page = PollPage {
-        number: loaded.about.number(),
-        place: format_full_place_name(&loaded.about.ancestors),
         title: one.title.clone(),
         said: describe_poll_state(one, &w, today),
         extension: one.extension.map(|extension| describe_extension_on_page(&ctx, extension, one.until)),
@@ -284,7 +279,7 @@ pub(super) async fn show_poll(ctx: RequestContext, Path(id): Path<String>, asked
         over: one.state != PollState::Open || one.until < today,
         thanks: open && asked.has_value("voted", "1"),
         person: one.frame == SamplingFrame::Person,
-        layout: PageLayout::for_place(&ctx, &loaded.about.ancestors),
+        layout: PageLayout::for_place(&ctx, &loaded.about.ancestors).with_matter(&loaded.about.matter),
     };
     Page(page).render_ok()
 }

@@ -108,7 +108,7 @@ pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, qu
     let is_given = one.organisation.is_some_and(|id| one.was_given_to(id));
     let links = [
         source.map(|href| (href, w.t("promise-see-source"))),
-        about.and_then(|about| Some((format!("/m/{}", about.number?), about.title?))),
+        about.and_then(|about| web::parts::matter_link::link_matter(&about, &w)).map(|link| (link.href, link.text)),
         Some((format!("/promises?at={}", placed.place_code()), w.t1("promises-of", "name", placed.place_name()))),
     ];
     let corrects = (one.note.is_some() || one.photo.is_some() || one.source == PromiseSource::Job(None))

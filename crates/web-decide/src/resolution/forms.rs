@@ -108,7 +108,6 @@ struct NewResolutionPage {
     layout: PageLayout,
     form: FormState,
     number: String,
-    title: String,
     action: String,
     motions: Vec<(String, String)>,
     obstacle: Option<String>,
@@ -136,7 +135,6 @@ fn build_new_resolution_page(ctx: &RequestContext, passed: &NewResolutionData, f
         })
         .collect();
     NewResolutionPage {
-        title: passed.matter.title.clone().unwrap_or_default(),
         action: format!("/m/{number}/resolve"),
         has_open_yes: passed.has_open_yes,
         // A refused form stays, with what was typed.
@@ -152,7 +150,7 @@ fn build_new_resolution_page(ctx: &RequestContext, passed: &NewResolutionData, f
             .unwrap_or_default(),
         number,
         form,
-        layout: PageLayout::for_place(ctx, &passed.ancestors),
+        layout: PageLayout::for_place(ctx, &passed.ancestors).with_matter(&passed.matter),
     }
 }
 

@@ -143,7 +143,9 @@ pub(super) async fn show_resolution(ctx: RequestContext, Path(id): Path<String>)
         may_rule: offered.contains(&ResolutionStep::RuleOnPayments),
         taken_up: crate::findings::list_taken_up(&ctx, &loaded.resolution).await?,
         matter_href: format!("/m/{number}"),
-        matter_title: loaded.matter.title.clone().unwrap_or_default(),
+        matter_title: web::parts::matter_link::link_matter(&loaded.matter, &w)
+            .map(|link| link.text)
+            .unwrap_or_default(),
         text: w.format_title(&loaded.resolution),
         void,
         certified: loaded.status == ResolutionStatus::Certified,
@@ -158,6 +160,7 @@ pub(super) async fn show_resolution(ctx: RequestContext, Path(id): Path<String>)
         topic: find_topic_link(&topics, loaded.motion.topic, &number),
         scans: if keeps { (1..=scans.len()).map(|n| format!("/r/{id}/scan/{n}")).collect() } else { Vec::new() },
         layout: PageLayout::for_place(&ctx, &loaded.ancestors)
+            .with_matter(&loaded.matter)
             .with_history(&ctx, RevisablePageKind::Resolution, id.uuid())
             .await?,
     };

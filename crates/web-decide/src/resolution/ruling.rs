@@ -19,7 +19,6 @@ struct RulingPage {
     layout: PageLayout,
     form: FormState,
     one: Resolution,
-    number: String,
     verdicts: Vec<(String, String)>,
 }
 
@@ -29,9 +28,8 @@ async fn load_page(ctx: &RequestContext, id: &str) -> Result<(RulingPage, Option
     let role = ctx.authorise(&loaded.place_path(), loaded.visibility())?;
 
     let page = RulingPage {
-        layout: PageLayout::for_place(ctx, &loaded.ancestors),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors).with_matter(&loaded.matter),
         form: FormState::empty(&ctx.app),
-        number: loaded.matter_number(),
         verdicts: ctx.locale().enum_select_options(PaymentVerdict::ALL),
         one: loaded.resolution,
     };

@@ -16,6 +16,7 @@ use civic::record::EntityKind;
 use civic::revision::RevisablePageKind;
 use civic::time::Day;
 use civic::token::StrEnum;
+use web::parts::matter_link::link_matter;
 use web::parts::revision::{self};
 use web::pattern::{Link, Record, RecordSubject};
 use web::{FormState, Page, PageLayout, RequestContext};
@@ -114,10 +115,7 @@ fn build_record(loaded: &InformalMeetingData, w: &Locale, today: Day, keeps: boo
     record.offer_page(is_overdue, format!("{here}/notice"), "talk-notice");
     record.offer_page(is_overdue, format!("{here}/loud"), "announcement-loud");
 
-    let link_matter = |matter: &civic::lifecycle::matter::Matter| {
-        Some(Link::new(format!("/m/{}", matter.number.as_ref()?), matter.title.as_ref()?))
-    };
-    record.related.extend(loaded.matters.iter().filter_map(link_matter));
+    record.related.extend(loaded.matters.iter().filter_map(|matter| link_matter(matter, w)));
     record
 }
 

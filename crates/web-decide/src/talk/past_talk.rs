@@ -49,7 +49,7 @@ fn build_past_meeting_page(
         place: ground.place()?.name.clone(),
         named: ground.asks_for_keeper(ctx),
         form: f,
-        layout: PageLayout::for_place(ctx, &ground.ancestors),
+        layout: PageLayout::for_place(ctx, &ground.ancestors).with_matter(&ground.matter),
     }))
 }
 

@@ -25,7 +25,6 @@ struct ComparisonPage {
     layout: PageLayout,
     form: FormState,
     number: String,
-    title: String,
     options: Vec<TopicOption>,
     proposals: Vec<ListItemLinkView>,
     /// The proposers' words for the options that were proposals.
@@ -65,10 +64,9 @@ async fn build_page(ctx: &RequestContext, about: &MatterWithPlace, form: FormSta
         .iter()
         .filter(|one| advises && !one.notes.iter().any(|note| ctx.is_acting_for_organisation(note.organisation)));
     Ok(Page(ComparisonPage {
-        layout: PageLayout::for_place(ctx, &about.ancestors),
+        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter),
         form,
         number: about.number(),
-        title: about.title(),
         unadvised: unadvised.map(|one| (one.id.to_string(), one.title.clone())).collect(),
         options,
         own_words: proposals.iter().filter_map(|(idea, one)| Some((idea.option?, one.words.clone()))).collect(),

@@ -18,7 +18,6 @@ struct EndingPage {
     layout: PageLayout,
     form: FormState,
     number: String,
-    title: String,
     is_possible: bool,
 }
 
@@ -28,10 +27,9 @@ async fn build_page(ctx: &RequestContext, number: &str, form: FormState) -> Resu
     let meetings = ctx.read_transaction(move |tx| Ok(meeting::list_by_matter(tx, id)?)).await?;
 
     Ok(Page(EndingPage {
-        layout: PageLayout::for_place(ctx, &about.ancestors),
+        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter),
         form,
         number: about.number(),
-        title: about.matter.title.clone().unwrap_or_default(),
         is_possible: about.matter.allows(MatterStep::EndDiscussion)
             && !meetings.iter().any(|meeting| meeting.state.is_ahead()),
     }))

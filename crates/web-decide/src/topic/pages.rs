@@ -353,7 +353,7 @@ async fn render_prepare_page(ctx: &RequestContext, number: &str, came: RejectedF
         proposals,
         step_form,
         number,
-        layout: PageLayout::for_place(ctx, &loaded.ancestors),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors).with_matter(&loaded.matter),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }
