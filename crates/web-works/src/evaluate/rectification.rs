@@ -45,7 +45,6 @@ struct NewRectificationPage {
     layout: PageLayout,
     form: FormState,
     number: String,
-    title: String,
     causes: Vec<(String, String)>,
 }
 
@@ -58,14 +57,13 @@ async fn build_new_rectification_page(
     Ok(Page(NewRectificationPage {
         gate: find_shut_gate(ctx, about, Stage::Evaluate, &form).await?,
         number: about.number(),
-        title: about.title(),
         causes: RectificationCause::ALL
             .iter()
             .filter(|one| **one != RectificationCause::Acceptance || about.matter.kind == MatterKind::Works)
             .map(|one| (one.as_str().to_owned(), w.enum_label(*one)))
             .collect(),
         form,
-        layout: PageLayout::for_place(ctx, &about.ancestors),
+        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter),
     }))
 }
 
@@ -133,8 +131,6 @@ async fn load_authorised_rectification(
 struct RectificationPage {
     layout: PageLayout,
     form: FormState,
-    number: String,
-    title: String,
     state: String,
     late: bool,
     issue: String,
@@ -170,8 +166,6 @@ fn build_detail_page(ctx: &RequestContext, loaded: &RectificationData, form: For
     // Hide the recheck form from the user who reported the fix, as it would be refused.
     let own = one.done_by.is_some() && ctx.signed.as_ref().map(|signed| signed.account) == one.done_by;
     Page(RectificationPage {
-        number: loaded.about.number(),
-        title: loaded.about.title(),
         state: w.enum_label(one.state),
         late: one.is_late(today),
         issue: one.issue.clone(),
@@ -180,7 +174,7 @@ fn build_detail_page(ctx: &RequestContext, loaded: &RectificationData, form: For
         recheck: (!own && ctx.may_take(one, RectificationStep::Recheck, &path))
             .then(|| format!("/rectifications/{}/recheck", one.id)),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.about.ancestors),
+        layout: PageLayout::for_place(ctx, &loaded.about.ancestors).with_matter(&loaded.about.matter),
     })
 }
 

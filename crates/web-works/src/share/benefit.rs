@@ -37,7 +37,6 @@ struct BenefitFormPage {
     layout: PageLayout,
     form: FormState,
     number: String,
-    title: String,
     corrects: bool,
     places: Vec<(String, String)>,
 }
@@ -52,7 +51,6 @@ async fn build_form_page(
     Ok(Page(BenefitFormPage {
         gate: find_shut_gate(ctx, about, Stage::Share, &form).await?,
         number: about.number(),
-        title: about.title(),
         places: count_roll(ctx, about)
             .await?
             .into_iter()
@@ -62,7 +60,7 @@ async fn build_form_page(
             .collect(),
         corrects: !before.is_empty(),
         form,
-        layout: PageLayout::for_place(ctx, &about.ancestors),
+        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter),
     }))
 }
 

@@ -41,7 +41,6 @@ struct CaseStudyFormPage {
     layout: PageLayout,
     form: FormState,
     number: String,
-    title: String,
     /// Whether the form corrects a published edition.
     corrects: bool,
     /// URL that publishes the draft, if there is one.
@@ -68,13 +67,12 @@ async fn build_form_page(
     Ok(Page(CaseStudyFormPage {
         gate,
         number: about.number(),
-        title: about.title(),
         corrects: last.is_some_and(|case| case.allows(CaseStep::Correct)),
         publish: last
             .filter(|case| case.allows(CaseStep::Publish) && ctx.acting_organisation().is_none())
             .map(|_| format!("/m/{}/case/publish", about.number())),
         form,
-        layout: PageLayout::for_place(ctx, &about.ancestors),
+        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter),
     }))
 }
 

@@ -194,10 +194,8 @@ fn list_links(ctx: &RequestContext, loaded: &LoadedCase) -> Vec<Link> {
 
     let links = [
         project.map(|project| Link::new(format!("/projects/{}", project.id), w.t("case-see-plan"))),
-        Some(Link::new(
-            format!("/m/{}", loaded.about.number()),
-            w.t1("case-see-matter", "number", loaded.about.number()),
-        )),
+        web::parts::matter_link::link_matter(&loaded.about.matter, &w)
+            .map(|link| Link::new(link.href, w.t1("case-see-matter", "matter", link.text))),
         keeps_facilities.then(|| Link::new(format!("/cases/{}/copy", loaded.case.id), w.t("case-copy"))),
         Some(Link::new("/cases", w.t("cases-read"))),
     ];

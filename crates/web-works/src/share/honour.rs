@@ -3,6 +3,7 @@
 
 use crate::gate::{ShutGate, find_shut_gate};
 use app::evaluate::MatterWithPlace;
+use app::lifecycle::matter::format_status;
 use app::list_limits::truncate_to_page;
 use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
@@ -92,7 +93,6 @@ struct HonourFormPage {
     /// Default state for the forms of all other honours.
     fresh: FormState,
     number: String,
-    title: String,
     there: Vec<HonourView>,
     wholes: Vec<(String, String)>,
     /// Whether new honours can be created.
@@ -123,13 +123,12 @@ async fn build_form_page(
         wholes: ["resident", "organisation"]
             .map(|whom| (whom.to_owned(), w.t(&format!("honour-whom-{whom}"))))
             .to_vec(),
-        title: about.title(),
         number,
         form,
         at: at.map_or_else(|| "f".to_owned(), |id| id.to_string()),
         fresh: default_form_state(ctx),
         runs: ctx.is_feature_active(civic::retirement::RetirableFeature::Honour),
-        layout: PageLayout::for_place(ctx, &about.ancestors),
+        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter),
     }))
 }
 
@@ -267,7 +266,7 @@ async fn build_own_honours_page(ctx: &RequestContext, form: FormState) -> Result
     let there = rows
         .into_iter()
         .map(|line| HonourView {
-            about: Some((format!("/m/{}", line.number), line.title)),
+            about: Some((format!("/m/{}", line.number), w.join_list(&[&line.title, &format_status(line.status, &w)]))),
             ..build_honour_view(&line.honour, &w, today, "/mine/honours", "agree")
         })
         .collect();
@@ -361,7 +360,7 @@ async fn show_honour_board(ctx: RequestContext, Path(code): Path<String>, asked:
                 name: line.honour.name.unwrap_or_default(),
                 words: line.honour.words.unwrap_or_default(),
                 href: format!("/m/{}", line.number),
-                title: line.title,
+                title: ctx.locale().join_list(&[&line.title, &format_status(line.status, &ctx.locale())]),
             })
             .collect(),
         layout: PageLayout::new(&ctx).with_place_header_and_phone(&brand),

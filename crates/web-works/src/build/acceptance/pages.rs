@@ -69,7 +69,6 @@ struct AcceptanceView {
 struct AcceptancesPage {
     layout: PageLayout,
     form: FormState,
-    number: String,
     title: String,
     project: String,
     list: Vec<AcceptanceView>,
@@ -210,7 +209,6 @@ pub(super) async fn render_acceptances(ctx: &RequestContext, id: ProjectId, form
     let again = !form.errors().is_empty();
     let page = AcceptancesPage {
         others: load_other_promises(ctx, checks.then_some(loaded.matter.id)).await?,
-        number: loaded.matter_number(),
         title: w.format_title(&loaded.project),
         project: format!("/projects/{id}"),
         // An unconfirmed acceptance is not public yet.
@@ -222,7 +220,7 @@ pub(super) async fn render_acceptances(ctx: &RequestContext, id: ProjectId, form
             .collect(),
         enter: ready.then(|| format!("/projects/{id}/acceptance/new")),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.ancestors),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors).with_matter(&loaded.matter),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }

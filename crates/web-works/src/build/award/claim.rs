@@ -107,7 +107,6 @@ struct ClaimPage {
     layout: PageLayout,
     form: FormState,
     id: String,
-    number: String,
     title: String,
     award: String,
     state: String,
@@ -244,7 +243,6 @@ pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, form: F
         cut: u32::try_from(found.settlements.len()) == Ok(settlement::SHOWN_SETTLEMENTS_MAX),
         sources: now.map(|_| build_sources_view(&w, &found.loaded, &found.figures, Some(one.id))),
         id: one.id.to_string(),
-        number: found.loaded.matter_number(),
         title: w.format_title(&found.loaded.project),
         award: format!("/projects/{}/award", one.project),
         state: describe_claim_state(&w, one),
@@ -290,7 +288,7 @@ pub(super) fn render_claim_page(ctx: &RequestContext, found: &ClaimData, form: F
             form.error_for("reason").is_some(),
             form.error_for("because").is_some() || form.error_for("position").is_some(),
         ),
-        layout: PageLayout::for_place(ctx, &found.loaded.ancestors),
+        layout: PageLayout::for_place(ctx, &found.loaded.ancestors).with_matter(&found.loaded.matter),
         form,
     };
     if page.form.errors().is_empty() { Page(page).render_ok() } else { Page(page).render_unprocessable() }

@@ -130,7 +130,6 @@ struct ClaimListItem {
 #[template(path = "build/award/show.html")]
 struct ProjectAwardsPage {
     layout: PageLayout,
-    number: String,
     title: String,
     project: String,
     basis: String,
@@ -192,7 +191,6 @@ pub(super) async fn show_project_awards(ctx: RequestContext, Path(id): Path<Stri
     };
     let is_repayable = bridge.as_ref().is_some_and(|one| one.repayable > Fen::default());
     let page = ProjectAwardsPage {
-        number: loaded.matter_number(),
         title: w.format_title(&loaded.project),
         project: format!("/projects/{id}"),
         basis: w.t(if uses_recorded_contributions(loaded.project.state) { "award-by-books" } else { "award-by-plan" }),
@@ -212,7 +210,7 @@ pub(super) async fn show_project_awards(ctx: RequestContext, Path(id): Path<Stri
                 when: w.format_day(&one.claimed_on, &today),
             })
             .collect(),
-        layout: PageLayout::for_place(&ctx, &loaded.ancestors),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors).with_matter(&loaded.matter),
     };
     Page(page).render_ok()
 }

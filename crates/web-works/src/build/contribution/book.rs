@@ -67,7 +67,6 @@ struct LedgerView {
 #[template(path = "build/contribution/book.html")]
 struct ContributionBookPage {
     layout: PageLayout,
-    number: String,
     title: String,
     project: String,
     done: Option<String>,
@@ -450,7 +449,6 @@ pub(super) async fn show_contribution_book(
         (w.t(stamp), n, unit, w.t(&format!("book-three-{key}")))
     });
     let page = ContributionBookPage {
-        number: loaded.matter_number(),
         title: w.t1("book-title", "title", w.format_title(&loaded.project)),
         project: format!("/projects/{id}"),
         done: (asked.value("pledged") == "1").then(|| w.t("pledge-done")),
@@ -465,7 +463,7 @@ pub(super) async fn show_contribution_book(
         keep: ctx.is_allowed(Action::KeepBook, &path).then(|| format!("/projects/{id}/gifts")),
         first: only.map(|_| format!("/projects/{id}/book")),
         after,
-        layout: PageLayout::for_place(&ctx, &loaded.ancestors),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors).with_matter(&loaded.matter),
     };
     Page(page).render_ok()
 }

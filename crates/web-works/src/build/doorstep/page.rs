@@ -90,7 +90,8 @@ fn build_related_links(loaded: &HouseholdWorksData, w: &Locale, today: Day) -> V
     let talk = w.t1("doorstep-talk", "day", w.format_day(&loaded.agreed_on, &today));
     let mut links = vec![link(format!("/talks/{}", one.talk), talk, w.t("doorstep-talk-yes"))];
     links.extend(loaded.matter.as_ref().and_then(|matter| {
-        Some(link(format!("/m/{}", matter.number.as_ref()?), matter.title.clone()?, w.t("doorstep-matter")))
+        web::parts::matter_link::link_matter(matter, w)
+            .map(|named| link(named.href, named.text, w.t("doorstep-matter")))
     }));
     links.push(link(
         rule_href(&one.rule),

@@ -139,7 +139,6 @@ struct FinalAccountsPage {
     form: FormState,
     note: Option<String>,
     here: String,
-    number: String,
     title: String,
     project: String,
     list: Vec<FinalAccountView>,
@@ -233,7 +232,6 @@ pub(super) async fn render_final_accounts(
     let page = FinalAccountsPage {
         returns_rest: loaded.project.has_ended() && ctx.is_allowed(Action::KeepCash, &path),
         awards,
-        number: loaded.matter_number(),
         title: w.format_title(&loaded.project),
         project: format!("/projects/{id}"),
         here: format!("/projects/{id}/account"),
@@ -248,7 +246,7 @@ pub(super) async fn render_final_accounts(
         enter: ready.then(|| format!("/projects/{id}/account/new")),
         open: form.error_for("opinion").is_some(),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.ancestors),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors).with_matter(&loaded.matter),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }

@@ -97,7 +97,6 @@ struct JobPage {
     layout: PageLayout,
     form: FormState,
     number: String,
-    title: String,
     /// What may be spent now, and why.
     grounds: String,
     is_voted: bool,
@@ -150,8 +149,7 @@ async fn build_page(
         sources: w.enum_select_options(&PLAIN_SOURCES),
         natures: w.enum_select_options(ConstructionType::ALL),
         number: about.number(),
-        title: about.matter.title.clone().unwrap_or_default(),
-        layout: PageLayout::for_place(ctx, &about.ancestors),
+        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter),
         form,
     }))
 }

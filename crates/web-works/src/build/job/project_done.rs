@@ -30,7 +30,6 @@ struct DonePage {
     layout: PageLayout,
     form: FormState,
     id: ProjectId,
-    number: String,
     title: String,
     receipt: Option<ReceiptFields>,
     result: Option<JobResultFields>,
@@ -54,9 +53,8 @@ async fn build_page(ctx: &RequestContext, loaded: &ProjectData, form: FormState)
         },
         result: Some(JobResultFields::load(ctx, &loaded.matter).await?),
         others: load_other_promises(ctx, Some(loaded.matter.id)).await?,
-        number: loaded.matter_number(),
         title: ctx.locale().format_title(&loaded.project),
-        layout: PageLayout::for_place(ctx, &loaded.ancestors),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors).with_matter(&loaded.matter),
         id,
         form,
     })

@@ -87,7 +87,6 @@ fn build_roster_item(
 struct MilestoneListPage {
     layout: PageLayout,
     form: FormState,
-    number: String,
     title: String,
     project: String,
     headway: Option<String>,
@@ -145,7 +144,6 @@ async fn build_list_page(
     let milestones: Vec<Milestone> = rows.iter().map(|row| row.milestone.clone()).collect();
     let at_work = loaded.project.takes_help();
     Ok(Page(MilestoneListPage {
-        number: loaded.matter_number(),
         title: w.format_title(&loaded.project),
         headway: law::compute_progress(&milestones, id)
             .filter(|_| loaded.project.ground.holds())
@@ -162,7 +160,7 @@ async fn build_list_page(
         }),
         project,
         form,
-        layout: PageLayout::for_place(ctx, &loaded.ancestors),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors).with_matter(&loaded.matter),
     }))
 }
 

@@ -56,7 +56,6 @@ struct TenderView {
 pub(super) struct ProcedurePage {
     layout: PageLayout,
     form: FormState,
-    number: String,
     title: String,
     project: String,
     here: String,
@@ -237,7 +236,6 @@ pub(super) fn build_procedure_page(
     let may_ask = procedure.can_request_appraisal(one, known.rule.as_ref().map(|rule| &rule.value), today);
     let parts = known.split.iter().flat_map(|split| &split.parts);
     Page(ProcedurePage {
-        number: known.loaded.matter_number(),
         title: w.format_title(one),
         here: format!("{project}/procedure"),
         budget: w.format_money(&one.budget.total_money()),
@@ -264,7 +262,7 @@ pub(super) fn build_procedure_page(
         tender: procedure.tender.as_ref().map(|tender| build_tender_view(ctx, known, tender)),
         project,
         form: fill_defaults(form, known, today),
-        layout: PageLayout::for_place(ctx, &known.loaded.ancestors),
+        layout: PageLayout::for_place(ctx, &known.loaded.ancestors).with_matter(&known.loaded.matter),
     })
 }
 

@@ -36,7 +36,6 @@ pub(super) struct ProjectFormPage {
     form: FormState,
     rows: BudgetRowsView,
     number: String,
-    title: String,
     action: String,
     import: String,
     /// The resolutions that can authorise the project, as select options; empty if there is no resolution and no
@@ -118,7 +117,6 @@ pub(super) async fn build_form_page(
     Ok(Page(ProjectFormPage {
         outlook,
         rows: BudgetRowsView::new(&form, &w),
-        title: about.matter.title.clone().unwrap_or_default(),
         action: draft.map_or_else(|| format!("/m/{number}/project"), |one| format!("/projects/{}/edit", one.id)),
         import: draft
             .map_or_else(|| format!("/m/{number}/project/import"), |one| format!("/projects/{}/budget/import", one.id)),
@@ -140,7 +138,7 @@ pub(super) async fn build_form_page(
         }),
         number,
         form,
-        layout: PageLayout::for_place(ctx, &about.ancestors),
+        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter),
     }))
 }
 

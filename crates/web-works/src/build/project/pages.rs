@@ -469,7 +469,7 @@ pub(super) async fn show_project(ctx: RequestContext, Path(id): Path<String>, as
         money: money.map(|money| (money.summary_sentence(&w), money.journal_url())),
         here: format!("/projects/{id}"),
         wants: crate::build::resource::list_project_wants(&ctx, one).await?,
-        layout: PageLayout::for_place(&ctx, &loaded.ancestors),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors).with_matter(&loaded.matter),
     };
     Page(page).render_ok()
 }

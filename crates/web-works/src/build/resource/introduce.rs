@@ -143,11 +143,11 @@ fn build_page(tx: &mut Tx<'_>, ctx: &RequestContext, id: ResourceId, form: FormS
 
     let what = describe_resource(one.trade, one.units, one.description.as_deref(), &w);
     let party = describe_party(listed, &w);
-    let party_href = match (one.project, one.base, one.matter) {
-        (Some(id), ..) => Some(format!("/projects/{id}")),
-        (_, Some(id), _) => Some(format!("/bases/{id}")),
-        (.., Some(id)) => tx.get(id)?.number.map(|number| format!("/m/{number}")),
-        _ => one.organisation.map(|id| format!("/organisations/{id}")),
+    let party_link = match (one.project, one.base, one.matter) {
+        (Some(id), ..) => Some(Link::new(format!("/projects/{id}"), &party)),
+        (_, Some(id), _) => Some(Link::new(format!("/bases/{id}"), &party)),
+        (.., Some(id)) => web::parts::matter_link::link_matter(&tx.get(id)?, &w),
+        _ => one.organisation.map(|id| Link::new(format!("/organisations/{id}"), &party)),
     };
 
     let mut record = Record::new(w.t2("resource-title", "side", w.enum_label(one.side), "what", what), &w);
@@ -157,7 +157,7 @@ fn build_page(tx: &mut Tx<'_>, ctx: &RequestContext, id: ResourceId, form: FormS
         (false, false) => "resource-ended",
     };
     record.set_state(w.t(state), TagKind::open_if(is_open && !one.is_met()));
-    record.related.extend(party_href.map(|href| Link::new(href, &party)));
+    record.related.extend(party_link);
     record.add_fact("column-party", party);
     record.add_fact("column-agreed", (one.agreed > 0).then(|| format_units(one.trade, one.agreed, &w)));
     record.add_fact("column-until", is_open.then(|| w.format_day(&one.until, &today)));

@@ -46,7 +46,6 @@ struct DiaryNoteView {
 #[template(path = "build/works/list.html")]
 struct ConstructionDiaryPage {
     layout: PageLayout,
-    number: String,
     title: String,
     project: String,
     here: String,
@@ -150,7 +149,6 @@ pub(super) async fn list_diary_notes(
         )
     };
     let page = ConstructionDiaryPage {
-        number: loaded.matter_number(),
         title: w.format_title(&loaded.project),
         project: format!("/projects/{id}"),
         write: (builds && writes).then(|| format!("{here}/new")),
@@ -165,7 +163,7 @@ pub(super) async fn list_diary_notes(
                 ..build_note_view(note, &loaded, &w, ctx.today, history(note.id))
             })
             .collect(),
-        layout: PageLayout::for_place(&ctx, &loaded.ancestors),
+        layout: PageLayout::for_place(&ctx, &loaded.ancestors).with_matter(&loaded.matter),
     };
     Page(page).render_ok()
 }
@@ -225,7 +223,7 @@ fn build_form_page(
         lines,
         milestones,
         form,
-        layout: PageLayout::for_place(ctx, &loaded.ancestors),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors).with_matter(&loaded.matter),
     })
 }
 

@@ -143,7 +143,6 @@ pub(super) struct JurySetupPage {
     form: FormState,
     title: String,
     about: String,
-    matter_title: Option<String>,
     obstacle: Option<String>,
     has_bar: bool,
     judges: Vec<(String, String)>,
@@ -161,11 +160,10 @@ pub(super) async fn build_page(
         .into_iter()
         .skip(usize::from(host.list_scope() != PlaceListScope::County));
     Ok(Page(JurySetupPage {
-        layout: PageLayout::for_place(ctx, &host.ancestors),
+        layout: PageLayout::for_place(ctx, &host.ancestors).with_matter(&setting.matter),
         form,
         title: w.enum_label(template),
         about: describe_template(template, &w),
-        matter_title: setting.matter.and_then(|one| one.title),
         obstacle: setting.obstacle.map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         has_bar: template != SurveyTemplate::ThirdParty,
         judges: setting.options.into_iter().map(|one| (one.id.to_string(), one.label)).collect(),

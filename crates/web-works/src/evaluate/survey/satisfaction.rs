@@ -26,7 +26,6 @@ struct NewSurveyPage {
     layout: PageLayout,
     form: FormState,
     number: String,
-    title: String,
     frames: Vec<(String, String)>,
     standard: Vec<String>,
 }
@@ -41,11 +40,10 @@ async fn build_new_survey_page(
         gate: find_shut_gate(ctx, about, Stage::Evaluate, &form).await?,
         circle: PolledAudienceNotice::load(ctx, about, Action::KeepSurvey).await?,
         number: about.number(),
-        title: about.title(),
         frames: SamplingFrame::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
         standard: vec![w.t("survey-gain"), w.t("survey-happiness"), w.t("survey-security")],
         form,
-        layout: PageLayout::for_place(ctx, &about.ancestors),
+        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter),
     }))
 }
 

@@ -99,7 +99,8 @@ pub(super) fn list_evidence_links(
     let mut links = Vec::new();
     for about in store::lifecycle::matter::list_by_ids(tx, ids)? {
         let Some((number, name)) = about.number.zip(about.title) else { continue };
-        links.push(ListItemLinkView { href: format!("/m/{number}"), name, text: number.to_string() });
+        let text = w.join_list(&[&number.to_string(), &app::lifecycle::matter::format_status(about.status, w)]);
+        links.push(ListItemLinkView { href: format!("/m/{number}"), name, text });
         for one in survey::list_by_matter(tx, about.id)?.into_iter().filter(|it| it.outcome.is_some() && it.id != own) {
             let rated = summarise_rated_items(&one, w).first().map(|cells| cells.join(" "));
             let marked = if one.details.jury.is_some() {

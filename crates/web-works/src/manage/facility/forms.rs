@@ -145,10 +145,7 @@ fn build_form_page(ctx: &RequestContext, ground: &NewFacilityContext, form: Form
         |one: &&Project| matches!(one.state, ProjectState::Building | ProjectState::Built | ProjectState::Accepted);
 
     Page(FacilityFormPage {
-        about: match &ground.matter {
-            Some(matter) => w.join_list(&[&number, matter.title.as_deref().unwrap_or_default()]),
-            None => brand.name.clone(),
-        },
+        about: brand.name.clone(),
         back: if ground.matter.is_some() { format!("/m/{number}") } else { brand.href.clone() },
         action: if ground.matter.is_some() {
             format!("/m/{number}/facility")
@@ -169,7 +166,7 @@ fn build_form_page(ctx: &RequestContext, ground: &NewFacilityContext, form: Form
         own: None,
         gate: ground.is_gate_shut.then(|| format!("/m/{number}/stages/manage")),
         form,
-        layout: PageLayout::new(ctx).with_place_header_and_phone(&brand),
+        layout: PageLayout::new(ctx).with_place_header_and_phone(&brand).with_matter(&ground.matter),
     })
 }
 

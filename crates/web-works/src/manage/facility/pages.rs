@@ -1,6 +1,7 @@
 //! The page of a facility, its photos, and its printable sign (plate).
 
 use super::load::{load_facility_by_number, parse_facility_number};
+use app::lifecycle::matter::format_status;
 use app::{Error, Locale, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -144,7 +145,7 @@ fn build_origin_links(around: &FacilityPageData, w: &Locale, today: Day) -> Vec<
         links.push(LinkView {
             href: format!("/m/{number}"),
             text: title,
-            note: w.t1("facility-back-matter", "number", &number),
+            note: w.join_list(&[&w.t1("facility-back-matter", "number", &number), &format_status(matter.status, w)]),
         });
         let first =
             around.needs.iter().filter(|one| one.public_view(matter, today).is_some()).min_by_key(|one| one.raised);
