@@ -45,7 +45,6 @@ struct JobCheckPage {
     layout: PageLayout,
     form: FormState,
     number: String,
-    title: String,
     pictures: String,
     checks: Vec<CheckView>,
 }
@@ -187,10 +186,9 @@ pub(super) async fn show_job_checks(ctx: RequestContext, Path(number): Path<Stri
 
         let pair = load_photo_pairs(tx, std::slice::from_ref(&about.matter))?.pop();
         Ok(JobCheckPage {
-            layout: PageLayout::for_place(&reader, &about.ancestors),
+            layout: PageLayout::for_place(&reader, &about.ancestors).with_matter(&about.matter),
             form: FormState::empty(&reader.app),
             number: about.number(),
-            title: about.matter.title.clone().unwrap_or_default(),
             pictures: pair.map(|pair| pair.render_html(&w, reader.today)).transpose()?.unwrap_or_default(),
             checks,
         })

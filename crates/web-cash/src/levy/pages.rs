@@ -80,7 +80,6 @@ pub(super) async fn load_terms_view(ctx: &RequestContext, path: &[PlaceId]) -> R
 struct LevyListPage {
     layout: PageLayout,
     number: String,
-    title: String,
     lines: Vec<ListItemLinkView>,
     terms: LevyTermsView,
     new: bool,
@@ -103,9 +102,8 @@ pub(super) async fn list_levies(ctx: RequestContext, Path(number): Path<String>)
         lines: levies.iter().filter(|one| keeps || one.is_public()).map(line).collect(),
         new: keeps && possible && !levies.iter().any(Levy::is_in_progress),
         number: case.matter.number.as_ref().map(ToString::to_string).unwrap_or_default(),
-        title: case.matter.title.clone().unwrap_or_default(),
         terms,
-        layout: PageLayout::for_place(&ctx, &case.ancestors),
+        layout: PageLayout::for_place(&ctx, &case.ancestors).with_matter(&case.matter),
     })
     .render_ok()
 }

@@ -64,6 +64,7 @@ struct DistributionData {
     bill: Option<Bill>,
     /// Whether a restore asks for a look at the bank before more is paid.
     awaits_bank: bool,
+    matter: civic::lifecycle::matter::Matter,
     number: String,
     title: String,
     href: String,
@@ -128,6 +129,7 @@ async fn load_distribution(ctx: &RequestContext, id: &str) -> Result<Distributio
     let data = ctx
         .read_transaction(move |tx| {
             let one = tx.get(id)?;
+            let matter = tx.get(one.matter)?;
             let resolution = one.resolution.filter(|_| one.state != DistributionState::Withdrawn);
             let is_paid = one.state == DistributionState::Closed;
             let objections = resolution.map(|id| ObjectionStatus::load(tx, id, is_paid, today)).transpose()?.flatten();
@@ -146,7 +148,8 @@ async fn load_distribution(ctx: &RequestContext, id: &str) -> Result<Distributio
                 },
                 loaded: load_cashbook_with_place(tx, one.cashbook)?,
                 bill,
-                number: tx.get(one.matter)?.number.map(|it| it.to_string()).unwrap_or_default(),
+                number: matter.number.as_ref().map(ToString::to_string).unwrap_or_default(),
+                matter,
                 title: format_title(&one, &w),
                 href: format!("/distributions/{id}"),
                 role: None,

@@ -126,7 +126,7 @@ pub(super) async fn show_distribution(
         w.t2("sharing-lead", "total", w.format_money(&it.total), "each", w.format_money(&it.compute_per_share()))
     });
     Page(DistributionPage {
-        layout: PageLayout::for_place(&ctx, &data.loaded.ancestors),
+        layout: PageLayout::for_place(&ctx, &data.loaded.ancestors).with_matter(&data.matter),
         objection: super::build_objection_href(&data.loaded),
         data,
         lead,

@@ -41,6 +41,8 @@ fn build_activity_view(line: &activity::ListedActivity, w: &Locale, today: Day, 
         .people
         .map(|people| w.t2("activity-came", "people", people, "organisations", one.organisations.unwrap_or(1)));
     let open = w.enum_label(one.open_to);
+    let status = line.matter_status.map(|status| app::lifecycle::matter::format_status(status, w)).unwrap_or_default();
+
     ActivityView {
         id: one.id,
         day: one.held,
@@ -48,7 +50,7 @@ fn build_activity_view(line: &activity::ListedActivity, w: &Locale, today: Day, 
         kind: w.enum_label(one.kind),
         purpose: one.purpose.clone(),
         text: w.join_list(&[line.place_name.as_str(), open.as_str(), came.as_deref().unwrap_or_default()]),
-        matter: line.matter.as_ref().map(|(title, number)| (format!("/m/{number}"), title.clone())),
+        matter: line.matter.as_ref().map(|(title, number)| (format!("/m/{number}"), w.join_list(&[title, &status]))),
         struck: (one.state == ActivityState::Struck)
             .then(|| w.t1("activity-struck", "reason", one.reason.as_deref().unwrap_or_default())),
         keep: (keeps && one.on(today).allows(ActivityStep::Strike)).then(|| format!("/activities/{}", one.id)),

@@ -82,7 +82,7 @@ fn build_matrix_page(
         choices: ResponsibilityRole::ALL.iter().map(|role| (role.as_str().to_owned(), w.enum_label(*role))).collect(),
         offices: build_office_options(loaded.candidates.as_deref().unwrap_or_default(), &about.ancestors, &w),
         form,
-        layout: PageLayout::for_place(ctx, &about.ancestors),
+        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter),
     })
 }
 

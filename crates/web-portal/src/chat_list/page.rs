@@ -288,6 +288,6 @@ pub(super) fn build_chat_list_page(
         about,
         review,
         form: f,
-        layout: PageLayout::for_place(ctx, &target.ancestors),
+        layout: PageLayout::for_place(ctx, &target.ancestors).with_matter(target.find_matter()),
     })
 }

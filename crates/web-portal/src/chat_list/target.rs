@@ -173,6 +173,10 @@ impl ChatListTarget {
         Ok(Self { thing, ancestors, role, uses, rules })
     }
 
+    pub const fn find_matter(&self) -> Option<&Matter> {
+        if let ChatListSubject::Matter(matter, _) = &self.thing { Some(matter) } else { None }
+    }
+
     /// The URL of the page of the meeting, matter or project that the list is for.
     pub fn back_href(&self) -> String {
         match &self.thing {

@@ -27,6 +27,7 @@ enum LocatedEntityId {
 
 struct LocationFormData {
     thing: LocatedEntityId,
+    matter: Option<civic::lifecycle::matter::Matter>,
     title: String,
     href: String,
     point: Option<GeoPoint>,
@@ -46,9 +47,10 @@ async fn load_matter_location(ctx: &RequestContext, number: &str) -> Result<Loca
     let role = ctx.authorise(&ancestors.iter().map(|place| place.id).collect::<Vec<_>>(), Visibility::Public)?;
     Ok(LocationFormData {
         thing: LocatedEntityId::Matter(one.id),
-        title: one.title.unwrap_or_default(),
+        title: one.title.clone().unwrap_or_default(),
         href,
         point: one.point,
+        matter: Some(one),
         ancestors,
         role,
     })
@@ -59,6 +61,7 @@ async fn load_facility_location(ctx: &RequestContext, number: &str) -> Result<Lo
     let (href, one) = (loaded.href(), loaded.facility);
     Ok(LocationFormData {
         thing: LocatedEntityId::Facility(one.id),
+        matter: None,
         title: one.sheet.name,
         href,
         point: one.sheet.at,
@@ -85,7 +88,7 @@ fn build_location_form_page(
     let w = ctx.locale();
     let datums = GeodeticDatum::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one)));
     Page(LocationFormPage {
-        layout: PageLayout::for_place(ctx, &loaded.ancestors),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors).with_matter(&loaded.matter),
         form,
         back: loaded.href.clone(),
         about: loaded.title.clone(),

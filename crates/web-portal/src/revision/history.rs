@@ -169,7 +169,7 @@ pub(super) async fn render_history(
             .iter()
             .filter_map(|one| Some((w.enum_label(one.mistake), w.enum_label(one.obstacle()?))))
             .collect(),
-        layout: PageLayout::for_place(ctx, &source.ancestors),
+        layout: PageLayout::for_place(ctx, &source.ancestors).with_matter(&source.matter),
         about: source.describe(&w),
         back: source.back.clone(),
         done: ctx.signed.is_some() && asked.has_value("done", "1"),

@@ -37,6 +37,8 @@ pub(super) struct RevisablePageContext {
     pub back: String,
     /// URL of the page's history.
     pub here: String,
+    /// Only for the history of a matter itself.
+    pub matter: Option<civic::lifecycle::matter::Matter>,
     promise: Option<Promise>,
 }
 
@@ -122,11 +124,12 @@ fn load_revisable_page(
     let id = || Uuid::parse_str(key).map_err(|_| Error::NotFound);
     let number = || PublicNumber::parse(key).map_err(|_| Error::NotFound);
     let key = id().map(|id| id.to_string()).or_else(|_| number().map(|number| number.to_string()))?;
-    let mut promise = None;
+    let (mut own_matter, mut promise) = (None, None);
     let (page, place, matter, title, back) = match kind {
         RevisablePageKind::Matter => {
             let named = matter::get_by_number(tx, &number()?)?;
             let one = matter::get_following_merge(tx, named.id)?;
+            own_matter = Some(one.clone());
             (one.id.uuid(), one.place, Some(one.id), one.title.unwrap_or_default(), format!("/m/{key}"))
         }
         RevisablePageKind::Talk => {
@@ -218,6 +221,7 @@ fn load_revisable_page(
         title,
         back,
         here,
+        matter: own_matter,
         promise,
     })
 }

@@ -253,7 +253,7 @@ async fn render_stage_entry_page(ctx: &RequestContext, number: &str, stage: &str
         conditions,
         number,
         form,
-        layout: PageLayout::for_place(ctx, &loaded.ancestors),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors).with_matter(&loaded.matter),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }

@@ -117,7 +117,10 @@ fn build_waiver_row(line: WaiverListRow, ctx: &RequestContext, w: &Locale) -> Wa
             "condition",
             w.enum_label(line.waiver.condition),
         ),
-        matter: w.t3("waiver-matter", "number", line.number, "title", line.title, "place", line.place_name),
+        matter: w.join_list(&[
+            &w.t3("waiver-matter", "number", line.number, "title", line.title, "place", line.place_name),
+            &app::lifecycle::matter::format_status(line.status, w),
+        ]),
         who: w.t2("waiver-who", "name", line.waiver.name, "post", w.enum_label(line.waiver.role)),
         reason: line.waiver.reason,
     }

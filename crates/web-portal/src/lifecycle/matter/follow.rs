@@ -21,7 +21,6 @@ struct FollowPage {
     form: FormState,
     saved: bool,
     number: PublicNumber,
-    title: String,
     /// The sentence that names the number, if the user follows the matter.
     current: Option<String>,
     finished: bool,
@@ -74,17 +73,9 @@ async fn build_page(
     let current = followed.iter().find(|one| one.matter == matter.id).map(|one| describe_number(ctx, one));
     let refusal = check_room(&followed).err().filter(|_| current.is_none());
     let obstacle = refusal.map(|refusal| ctx.locale().refusal_message(&refusal, &ctx.today));
-    let (layout, finished) = (PageLayout::for_place(ctx, &ancestors), !matter.status.phase.is_open());
-    Ok(Page(FollowPage {
-        layout,
-        form,
-        saved,
-        number,
-        title: matter.title.unwrap_or_default(),
-        current,
-        finished,
-        obstacle,
-    }))
+    let (layout, finished) =
+        (PageLayout::for_place(ctx, &ancestors).with_matter(&matter), !matter.status.phase.is_open());
+    Ok(Page(FollowPage { layout, form, saved, number, current, finished, obstacle }))
 }
 
 pub(super) async fn show_follow_form(

@@ -73,7 +73,7 @@ fn build_add_picture_page(
         None => w.enum_label(side),
     };
     Page(AddPicturePage {
-        layout: PageLayout::for_place(ctx, &loaded.ancestors),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors).with_matter(&loaded.matter),
         form,
         back: loaded.href.clone(),
         about: loaded.matter.title.clone().unwrap_or_default(),

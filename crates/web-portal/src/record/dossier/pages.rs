@@ -125,7 +125,7 @@ async fn render_dossier_page(ctx: &RequestContext, number: &str, form: FormState
             .collect(),
         papers,
         form,
-        layout: PageLayout::for_place(ctx, &ancestors),
+        layout: PageLayout::for_place(ctx, &ancestors).with_matter(&own),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }
