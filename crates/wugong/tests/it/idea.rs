@@ -45,7 +45,7 @@ fn an_idea_is_sorted_answered_and_stands_in_the_pool_in_the_committees_words() {
         slip(town, &idea).shows("idea-slip-raised");
         town.visitor().get(POOL).ok().says("还没有");
         crate::need_work::sort(&committee(town), &idea, "办图书角").is(303);
-        town.visitor().get(POOL).ok().says("办图书角").says("待答复").hides("我看");
+        town.visitor().get(POOL).ok().says("办图书角").says("办理中（共谋）").hides("我看");
         answer(&committee(town), &idea, "好。").is(303);
         town.visitor().get("/p/429990101000").menu(&["事情", "大家的主意"]).ok().says("办图书角").says("采纳");
         town.visitor().get("/ideas?at=429990101202").ok().hides("办图书角");

@@ -1,16 +1,14 @@
 //! Every page of a place or of a matter that names the matter prints its status and caveat beside it.
 
-use crate::crawl::ROUTES;
+use crate::crawl::{self, ROUTES};
 use crate::page::Visitor;
 use civic::lifecycle::status::MatterStatus;
 use civic::programme::measure::Measure;
 use civic::token::StrEnum;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// How many characters may lie between a title and its status.
 const REACH: usize = 300;
-
-/// Pages whose rows are other records, which have their own states and name the matter only as what they belong to.
-const PAGES_OF_OTHER_RECORDS: &[&str] = &["/m/{number}/levies", "/m/{number}/prepare", "/m/{number}/reach"];
 
 /// The addresses of all routes that need no other record than the village and the matter. A form is no surface.
 fn list_addresses(village: &str, number: &str, title: &str) -> Vec<(&'static str, String)> {
@@ -20,7 +18,7 @@ fn list_addresses(village: &str, number: &str, title: &str) -> Vec<(&'static str
         form_urlencoded::Serializer::new(String::new()).append_pair("at", village).append_pair("q", title).finish();
 
     let mut addresses = Vec::new();
-    for route in routes.filter(|route| *route != "/set" && !PAGES_OF_OTHER_RECORDS.contains(route)) {
+    for route in routes.filter(|route| *route != "/set") {
         let path = route.replace("/p/{code}", &format!("/p/{village}")).replace("/m/{number}", &format!("/m/{number}"));
         let measures = Measure::ALL.iter().filter(|measure| measure.lists_matters());
         let mut paths: Vec<_> = measures.map(|measure| path.replace("{measure}", measure.as_str())).collect();
@@ -33,14 +31,8 @@ fn list_addresses(village: &str, number: &str, title: &str) -> Vec<(&'static str
     addresses
 }
 
-/// The text of a page's content without the trail above its heading.
 fn read_content(html: &str) -> String {
-    let content = html.split_once("<main").map_or(html, |(_, content)| content);
-    let content = match content.split_once("<p class=\"crumbs\">") {
-        Some((before, trail)) => format!("{before}{}", trail.split_once("</p>").unwrap().1),
-        None => content.to_owned(),
-    };
-    testkit::html::extract_text(&content)
+    testkit::html::extract_text(html.split_once("<main").map_or(html, |(_, content)| content))
 }
 
 fn stands_beside(text: &str, title: &str, status: &str) -> bool {
@@ -56,7 +48,7 @@ fn stands_beside(text: &str, title: &str, status: &str) -> bool {
 pub fn check_surfaces(readers: &[Visitor], village: &str, number: &str, title: &str, status: &str) {
     let link = format!("/m/{number}\"");
     let mut printed = 0;
-    let mut silent = std::collections::BTreeSet::new();
+    let mut silent = BTreeSet::new();
 
     for (route, address) in list_addresses(village, number, title) {
         for reader in readers {
@@ -102,6 +94,51 @@ fn in_the_demo_every_surface_prints_the_status() {
         );
         check_surfaces(&[town.visitor().at_host("demo.test")], &village, &number, &title, &status);
     }
+}
+
+/// The number in the address of each link to a matter, and the link's text.
+fn list_matter_links(html: &str) -> Vec<(&str, String)> {
+    let read = |link| {
+        let (number, rest) = str::split_once(link, '"')?;
+        let text = rest.split_once('>')?.1.split_once("</a>")?.0;
+        Some((number, testkit::html::extract_text(text)))
+    };
+    html.split("href=\"/m/").skip(1).filter_map(read).collect()
+}
+
+#[test]
+#[ignore = "ci: generates the demo"]
+fn in_the_demo_no_link_names_a_matter_without_its_status() {
+    let (town, county) = crate::demo::shared();
+    let sql =
+        "SELECT number, title, phase || ',' || COALESCE(caveat, '') || ',' || COALESCE(open_stage, '') FROM matter
+        WHERE county_id = $1 AND number IS NOT NULL AND merged_into IS NULL";
+    let matters: Vec<(String, String, String)> =
+        town.db.read_blocking(county, move |tx| tx.fetch_all(sql, &[])).unwrap();
+    let w = town.app.locale(app::Lang::Zh);
+
+    let clerk = town.visitor().at_host("demo.test");
+    clerk.get("/demo").ok().form("/demo").press("role", "demo-committee").is(303);
+    let pages = crawl::everything(&clerk, &["/work".to_owned()], &["路"]);
+
+    let (mut printed, mut silent) = (BTreeSet::new(), BTreeMap::new());
+    for page in &pages {
+        let text = read_content(&page.body);
+        for (number, label) in list_matter_links(&page.body) {
+            let Some((_, title, tokens)) = matters.iter().find(|matter| matter.0 == number) else { continue };
+            let Some(name) = [title.as_str(), number].into_iter().find(|name| label.contains(name)) else { continue };
+
+            let status = app::lifecycle::matter::format_status(MatterStatus::parse(tokens).unwrap(), &w);
+            if stands_beside(&text, name, &status) {
+                printed.insert(page.route);
+            } else {
+                silent.insert(page.route, label);
+            }
+        }
+    }
+
+    assert!(silent.is_empty(), "{silent:#?}");
+    assert!(printed.len() > 30, "{printed:?}");
 }
 
 #[test]
