@@ -12,7 +12,7 @@ use web::parts::sign_in_age::SignInMethodLinkedSince;
 
 /// How long an answer stays on her home.
 const ANSWER_SHOWN_DAYS: i32 = 30;
-/// How long an answer stands before a newer need that still waits.
+/// How long an answer, or her reply to one, stands before a newer need that still waits.
 const ANSWER_LEADS_DAYS: i32 = 7;
 const NEEDS_SEARCHED_MAX: u32 = 5;
 const WORDS_CHARS_MAX: usize = 10;
@@ -32,11 +32,11 @@ pub(crate) fn load_own_need(tx: &mut Tx<'_>, ctx: &RequestContext) -> Result<Opt
     }
 
     let age = SignInMethodLinkedSince::load(tx, signed, resident.id)?;
-    let newest = needs
-        .iter()
-        .rev()
-        .filter(|need| age.may_open_need(need))
-        .max_by_key(|need| need.answered.map_or(need.raised, |day| day.plus_days(ANSWER_LEADS_DAYS)));
+    let newest = needs.iter().rev().filter(|need| age.may_open_need(need)).max_by_key(|need| {
+        let came_back = need.open_comeback().map(|comeback| comeback.on);
+        let leads_until = came_back.or(need.answered).map_or(need.raised, |day| day.plus_days(ANSWER_LEADS_DAYS));
+        (leads_until, came_back.is_some())
+    });
 
     Ok(newest.map(|need| describe(need, ctx)))
 }

@@ -281,6 +281,7 @@ struct NeedReceiptPage {
     withdraws: bool,
     is_private_answer: bool,
     comeback: Option<ComebackView>,
+    comeback_note: Option<String>,
     /// The answer to which she came back. It may hold a sum or an address that she still needs.
     earlier_reply: Option<String>,
     comeback_options: Vec<NotedOption>,
@@ -497,6 +498,7 @@ async fn render_need_receipt_page(
         is_private_answer: need.is_answered_privately(),
         earlier_reply: need.answer_with_reason().filter(|_| open && comeback.is_some()),
         comeback,
+        comeback_note: need.find_comeback_note_excerpt(),
         comeback_options: list_comeback_options(&need, false, &w),
         private_number: living.private_number.as_ref().map(ToString::to_string),
         offers_privacy: privacy_obstacle.is_none(),

@@ -497,3 +497,24 @@ fn her_newest_need_leads_her_home_and_nobody_elses() {
         town.resident(need.resident.unwrap()).get("/").ok().hides("医保");
     });
 }
+
+#[test]
+fn a_need_that_is_not_settled_leads_her_home_and_the_desk_and_her_slip_keeps_both_sides() {
+    on_both(|town| {
+        let her = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "塘边1号"), "喻红霞"));
+        let [need, other] =
+            ["医保怎么交", "养老金怎么领"].map(|words| row(town, code_of(&filled(&her, words, "").send().is(303))));
+        answer(town, &need, "到村委会交400元").is(303);
+        answer(town, &other, "到镇上领").is(303);
+        for n in 0..12 {
+            raise(town, &format!("第{n}盏路灯不亮"));
+        }
+
+        town.at("2026-04-13 9:00");
+        let form = slip(town, &need).form_ending("/back").set("comeback", "not_settled");
+        form.set("note", "去了没有人").send().is(303).follow().ok().says("到村委会交400元").says("去了没有人");
+
+        her.get("/").ok().says("医保怎么交").hides("到镇上领");
+        committee(town).get("/work").ok().says("医保怎么交").shows("caveat-raised_again");
+    });
+}

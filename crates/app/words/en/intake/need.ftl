@@ -387,6 +387,7 @@ comeback-neighbours = It concerns my neighbours too
 comeback-title = Not settled, or it concerns your neighbours too
 comeback-which = Which is it?
 comeback-note = Anything to add (optional)
+comeback-noted = Added: { $text }
 comeback-will-village = The committee must answer anew, and supervision can read it. It is not published by this
 comeback-will-end-mediation = It stops being a private dispute, and the committee must answer in public. Supervision can then read your words
 comeback-will-mediation = The committee must answer again. Supervision learns of the protest, but not of the words

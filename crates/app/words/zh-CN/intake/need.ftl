@@ -381,6 +381,7 @@ comeback-neighbours = 这事也关系到邻居
 comeback-title = 还没解决，或者也关系到邻居
 comeback-which = 是哪种情况？
 comeback-note = 补充说明（选填）
+comeback-noted = 补充说明：{ $text }
 comeback-will-village = 村委会要重新答复，监委会也看得到。仍然不公开
 comeback-will-end-mediation = 不再按私人纠纷办，村委会要公开答复。村务监督委员会也能看到您写的话
 comeback-will-mediation = 村委会要重新答复。村务监督委员会知道有异议，但看不到内容

@@ -41,7 +41,20 @@ pub struct ComebackForm<'a> {
     pub is_relayed: bool,
 }
 
+/// The marker is stored with her words, so it is not translated.
+fn format_note_marker(day: Day) -> String {
+    format!("（{}月{}日补充）", day.month(), day.day())
+}
+
 impl Need {
+    /// The start of what the raiser added when she last came back. A stranger may find her slip, so it is as short as her first words there.
+    pub fn find_comeback_note_excerpt(&self) -> Option<String> {
+        let marker = format_note_marker(self.comeback?.on);
+        let words = self.what.as_deref().filter(|_| !self.is_confidential())?;
+
+        words.lines().rev().find_map(|line| line.strip_prefix(&marker)).map(super::views::cut_excerpt)
+    }
+
     /// Whether the need stays between its raiser and the one who answers. Unlike a confidential case, it keeps every guard.
     pub fn is_household_affair(&self) -> bool {
         self.sorted.is_some() && !self.is_public() && !self.is_confidential()
@@ -136,8 +149,7 @@ impl Need {
         let open =
             if self.is_open() { self.clone() } else { self.reopen(self.matter, due.or_else(|| Some(default()))) };
 
-        // The marker is stored with her words, so it is not translated.
-        let addition = note.map(|note| format!("（{}月{}日补充）{note}", today.month(), today.day()));
+        let addition = note.map(|note| format_note_marker(today) + &note);
         let said = self.what.as_deref().unwrap_or_default();
         let what = addition.map(|addition| transcript::add_own_words(said, &addition)).or_else(|| self.what.clone());
 

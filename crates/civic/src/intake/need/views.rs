@@ -60,6 +60,12 @@ pub struct PublicNeedView<'a> {
     pub reason: Option<&'a str>,
 }
 
+pub(super) fn cut_excerpt(line: &str) -> String {
+    // Allow twice as many ASCII characters, because two are as wide as one Chinese character.
+    let max = if line.is_ascii() { 2 * RECEIPT_EXCERPT_CHARS_MAX } else { RECEIPT_EXCERPT_CHARS_MAX };
+    crate::text::truncate(line, max)
+}
+
 impl Need {
     pub fn reply_deadline_status(&self, today: Day) -> ReplyDeadlineStatus {
         if self.state == NeedState::Withdrawn {
@@ -75,10 +81,7 @@ impl Need {
 
     /// The start of the resident's text, for the printed receipt. `None` for a complaint, a dispute or a recording.
     pub fn text_excerpt(&self) -> Option<String> {
-        let line = self.what.as_deref().filter(|_| !self.is_confidential())?.lines().next()?;
-        // Allow twice as many ASCII characters, because two are as wide as one Chinese character.
-        let max = if line.is_ascii() { 2 * RECEIPT_EXCERPT_CHARS_MAX } else { RECEIPT_EXCERPT_CHARS_MAX };
-        Some(crate::text::truncate(line, max))
+        self.what.as_deref().filter(|_| !self.is_confidential())?.lines().next().map(cut_excerpt)
     }
 
     /// Builds the view for the holder of the need's receipt. `matter` is the need's matter after merges.

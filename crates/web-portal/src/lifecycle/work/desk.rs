@@ -7,6 +7,7 @@ use askama::Template;
 use axum::response::Response;
 use civic::health::Finding;
 use civic::id::MeetingId;
+use civic::lifecycle::status::Caveat;
 use civic::people::place::{Place, PlaceLevel};
 use civic::people::standing::Action;
 use civic::time::Day;
@@ -70,10 +71,13 @@ struct DeskPage {
 /// After the dangers comes late work, and then what is marked as pressing.
 fn compute_priority(task: &ListedPendingTask, today: Day) -> (u8, bool, Option<Day>) {
     let is_late = task.is_overdue(today);
+    let caveat = task.matter_status.and_then(|status| status.caveat);
     let class = match task.kind {
         _ if is_late && task.urgent => 0,
         PendingTaskKind::NeedSort if is_late => 1,
         kind if is_late && kind.owes_an_answer() => 1,
+        // Its raiser has waited for one answer already, and the new deadline is the latest on the desk.
+        PendingTaskKind::NeedAnswer if caveat == Some(Caveat::RaisedAgain) => 2,
         // A held text has no deadline, but may announce something for tomorrow.
         PendingTaskKind::TextClear | PendingTaskKind::TextSend | PendingTaskKind::AttachmentRead => 2,
         // These vanish on their day, so they must not wait behind all that is late.
