@@ -13,6 +13,7 @@ use civic::record::{AuditEntry, AuditFields};
 use civic::rules::VoteCountingMode;
 use civic::time::Day;
 use civic::token::StrEnum;
+use std::collections::BTreeMap;
 use uuid::Uuid;
 
 /// Maximum number of memberships considered for one voter list. One more is read, so that the caller can detect an
@@ -196,13 +197,19 @@ pub fn list_named_voter_rows(tx: &mut Tx<'_>, roll: RollId, mode: VoteCountingMo
     }
 }
 
-/// Like `list_named_voter_rows`, with a name beside each household that has only a number. Never for a public page.
+/// Like `list_named_voter_rows`, with a name beside each household that has only a number, and a household beside
+/// each namesake. Never for a public page.
 ///
 /// The roll stores no head of household. Registers list the head first, so this takes the first adult who was entered.
 pub fn list_roll_call_rows(tx: &mut Tx<'_>, roll: RollId, mode: VoteCountingMode) -> Result<Vec<NamedVoterRow>> {
     let mut rows = list_named_voter_rows(tx, roll, mode)?;
+    if mode != VoteCountingMode::Household {
+        add_households_to_namesakes(tx, roll, &mut rows)?;
+        return Ok(rows);
+    }
+
     let has_only_number = |row: &NamedVoterRow| row.name.as_deref().is_some_and(is_bare_number);
-    if mode != VoteCountingMode::Household || !rows.iter().any(has_only_number) {
+    if !rows.iter().any(has_only_number) {
         return Ok(rows);
     }
 
@@ -217,7 +224,7 @@ pub fn list_roll_call_rows(tx: &mut Tx<'_>, roll: RollId, mode: VoteCountingMode
         ),
         args![roll],
     )?;
-    let mut heads = std::collections::BTreeMap::new();
+    let mut heads = BTreeMap::new();
     for (household, name) in adults {
         heads.entry(household).or_insert(name);
     }
@@ -228,6 +235,36 @@ pub fn list_roll_call_rows(tx: &mut Tx<'_>, roll: RollId, mode: VoteCountingMode
         }
     }
     Ok(rows)
+}
+
+fn add_households_to_namesakes(tx: &mut Tx<'_>, roll: RollId, rows: &mut [NamedVoterRow]) -> Result<()> {
+    let mut counts = BTreeMap::<_, usize>::new();
+    for row in rows.iter().filter(|row| row.name.is_some()) {
+        *counts.entry((row.home.clone(), row.name.clone())).or_default() += 1;
+    }
+    counts.retain(|_, count| *count > 1);
+    if counts.is_empty() {
+        return Ok(());
+    }
+
+    let labels: Vec<(Uuid, String)> = tx.fetch_all(
+        sql!(
+            "SELECT w.unit_id, h.label FROM roll_row w JOIN roll o ON o.county_id = w.county_id AND o.id = w.roll_id
+                 JOIN membership m ON m.county_id = w.county_id AND m.resident_id = w.unit_id
+                 JOIN household h ON h.county_id = m.county_id AND h.id = m.household_id
+             WHERE w.county_id = $1 AND w.roll_id = $2 AND m.from_day <= o.day AND (m.until_day IS NULL OR m.until_day >= o.day)
+             ORDER BY m.id LIMIT 200000"
+        ),
+        args![roll],
+    )?;
+    let labels = BTreeMap::from_iter(labels);
+
+    for row in rows.iter_mut().filter(|row| counts.contains_key(&(row.home.clone(), row.name.clone()))) {
+        if let Some((name, label)) = row.name.as_mut().zip(labels.get(&row.unit)) {
+            *name = format!("{name}（{label}）");
+        }
+    }
+    Ok(())
 }
 
 /// A resident who could attend a meeting, with the day they come of age.
@@ -295,6 +332,22 @@ pub fn list_household_labels(tx: &mut Tx<'_>, place: PlaceId) -> Result<Vec<(Uui
              WHERE p.county_id = $1 AND p.village_id = (SELECT o.village_id FROM place o WHERE o.county_id = $1 AND o.id = $2)
              AND ($2 IN (p.id, p.village_id) OR SUBSTR(p.code, 1, 12) = (SELECT o.code FROM place o WHERE o.county_id = $1 AND o.id = $2))
              ORDER BY h.label, h.id LIMIT 30001"
+        ),
+        args![place],
+    )
+}
+
+/// Lists everybody who is or was on the roll of the place's village, each with the name and the household's label.
+/// A person's latest household comes last.
+pub fn list_person_labels(tx: &mut Tx<'_>, place: PlaceId) -> Result<Vec<(Uuid, String)>> {
+    tx.fetch_all(
+        sql!(
+            "SELECT r.id, r.name || COALESCE('（' || h.label || '）', '')
+             FROM place p JOIN membership m ON m.county_id = p.county_id AND m.place_id = p.id
+                 JOIN resident r ON r.county_id = m.county_id AND r.id = m.resident_id
+                 LEFT JOIN household h ON h.county_id = m.county_id AND h.id = m.household_id
+             WHERE p.county_id = $1 AND p.village_id = (SELECT o.village_id FROM place o WHERE o.county_id = $1 AND o.id = $2)
+                 AND r.name IS NOT NULL ORDER BY m.from_day, m.id LIMIT 200000"
         ),
         args![place],
     )

@@ -122,9 +122,9 @@ async fn build_freeze_voter_list_page(
             let seen = compute_voter_list(tx, &called, kind, RollId::from(uuid::Uuid::nil()), now)?;
             let labels = match mode {
                 VoteCountingMode::Household => roll::list_household_labels(tx, place)?,
-                VoteCountingMode::Person | VoteCountingMode::Area => Vec::new(),
+                VoteCountingMode::Person | VoteCountingMode::Area => roll::list_person_labels(tx, place)?,
             };
-            Ok((seen, labels))
+            Ok((seen, std::collections::BTreeMap::from_iter(labels)))
         })
         .await?;
     let (size, left, refused) = match seen {
@@ -133,19 +133,21 @@ async fn build_freeze_voter_list_page(
             (format_count_in_voting_units(&w, mode, 0), Vec::new(), Some(w.refusal_message(&refusal, &ctx.today)))
         }
     };
-    let left_out_more = left.len().saturating_sub(EXCLUDED_VOTERS_SHOWN_MAX);
-    let left_out = left
-        .into_iter()
-        .take(EXCLUDED_VOTERS_SHOWN_MAX)
-        .map(|(unit, why)| {
-            let name = labels.iter().find(|(id, _)| *id == unit).map(|(_, label)| label.clone());
-            let why = match why {
-                VoterExclusionReason::AllGone => "roll-left-out-gone",
-                VoterExclusionReason::NoAdult => "roll-left-out-no-adult",
-            };
-            (name.unwrap_or_else(|| w.t("roll-nameless")), w.t(why))
-        })
-        .collect();
+
+    // Nobody can check a person whose name was erased.
+    let describe = |(unit, why): (uuid::Uuid, VoterExclusionReason)| {
+        let why = match (why, mode) {
+            (VoterExclusionReason::AllGone, VoteCountingMode::Household) => "roll-left-out-gone",
+            (VoterExclusionReason::NoAdult, VoteCountingMode::Household) => "roll-left-out-no-adult",
+            (VoterExclusionReason::AllGone, _) => "roll-left-out-not-listed",
+            (VoterExclusionReason::NoAdult, _) => "roll-left-out-minor",
+        };
+        Some((labels.get(&unit)?.clone(), w.t(why)))
+    };
+    let mut left_out: Vec<_> = left.into_iter().filter_map(describe).collect();
+    let left_out_more = left_out.len().saturating_sub(EXCLUDED_VOTERS_SHOWN_MAX);
+    left_out.truncate(EXCLUDED_VOTERS_SHOWN_MAX);
+
     Ok(Page(FreezeVoterListPage {
         action: format!("/meetings/{}/freeze", loaded.meeting.id),
         back: format!("/meetings/{}", loaded.meeting.id),

@@ -176,6 +176,7 @@ mod people_mine;
 mod people_place;
 mod people_roll;
 mod people_sign_in;
+mod people_slips;
 mod people_standing;
 mod people_tables;
 mod persons;
