@@ -126,6 +126,10 @@ impl FormState {
     pub fn error_for(&self, name: &str) -> Option<&str> {
         self.errors.iter().find(|(n, _)| n == name).map(|(_, e)| e.as_str())
     }
+    /// On a page with several folded forms, only the refused one opens.
+    pub fn has_error_in(&self, names: &[&str]) -> bool {
+        names.iter().any(|name| self.error_for(name).is_some())
+    }
     /// All validation errors as (field, message), in order.
     pub fn errors(&self) -> &[(String, String)] {
         &self.errors

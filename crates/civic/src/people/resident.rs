@@ -64,6 +64,8 @@ refusals! {
         /// The household already has somebody of that name, and the user has not confirmed that this is a different
         /// person.
         Namesake => Invalid("refusal-resident-namesake").field("namesake"),
+        /// The same for another household of the village.
+        NamesakeElsewhere => Invalid("refusal-resident-namesake-elsewhere").field("namesake"),
         /// The person is below the minimum age.
         Child { years: i16 } => Invalid("refusal-resident-child").field("adult_from").values(years),
         /// The township has not yet ruled on an earlier entry about this person.

@@ -160,7 +160,7 @@ pub fn list_page(
     });
     let mut lines: Vec<ListedHousehold> = tx.fetch_all(
         sql!(Household, "SELECT {h}, p.name, p.code FROM household h JOIN place p ON p.county_id = h.county_id AND p.id = h.place_id
-             WHERE h.county_id = $1 AND h.village_id = $2 AND (h.until_day IS NULL OR h.until_day >= $3)
+             WHERE h.county_id = $1 AND h.village_id = $2 AND (h.until_day IS NULL OR h.until_day > $3)
                  AND ($4 OR h.place_id = $5)
                  AND ($6 OR h.label LIKE $7 ESCAPE '!' OR h.label LIKE $13 ESCAPE '!' OR EXISTS
                      (SELECT 1 FROM membership m JOIN resident r ON r.county_id = m.county_id AND r.id = m.resident_id
@@ -196,13 +196,13 @@ pub fn list_page(
     Ok(lines)
 }
 
-/// Lists the members on `day` of up to `HOUSEHOLDS_PER_QUERY` households, in one statement.
+/// Lists the members at the end of `day` of up to `HOUSEHOLDS_PER_QUERY` households, in one statement.
 fn list_members(tx: &mut Tx<'_>, ids: &[HouseholdId], day: Day) -> Result<Vec<(HouseholdId, ResidentId, String)>> {
     tx.fetch_all(
         sql!(
             "SELECT DISTINCT m.household_id, r.id, r.name
              FROM membership m JOIN resident r ON r.county_id = m.county_id AND r.id = m.resident_id
-             WHERE m.county_id = $1 AND r.name IS NOT NULL AND m.from_day <= $2 AND (m.until_day IS NULL OR m.until_day >= $2)
+             WHERE m.county_id = $1 AND r.name IS NOT NULL AND m.from_day <= $2 AND (m.until_day IS NULL OR m.until_day > $2)
                  AND m.household_id IN ($3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22,
                      $23, $24, $25, $26, $27, $28, $29, $30, $31, $32)
              ORDER BY m.household_id, r.id LIMIT 2000"
@@ -215,17 +215,17 @@ fn list_members(tx: &mut Tx<'_>, ids: &[HouseholdId], day: Day) -> Result<Vec<(H
 pub fn count_by_place(tx: &mut Tx<'_>, place: PlaceId, day: Day) -> Result<i64> {
     tx.fetch_number(
         sql!(
-            "SELECT COUNT(*) FROM household WHERE county_id = $1 AND place_id = $2 AND (until_day IS NULL OR until_day >= $3)"
+            "SELECT COUNT(*) FROM household WHERE county_id = $1 AND place_id = $2 AND (until_day IS NULL OR until_day > $3)"
         ),
         args![place, day],
     )
 }
 
-/// Returns the numbers of households and people of a village on `day`.
+/// Returns the numbers of households and people of a village at the end of `day`, so a death counts at once.
 pub fn count_village_households_and_people(tx: &mut Tx<'_>, village: PlaceId, day: Day) -> Result<(i64, i64)> {
     let households = tx.fetch_number(
         sql!(
-            "SELECT COUNT(*) FROM household WHERE county_id = $1 AND village_id = $2 AND (until_day IS NULL OR until_day >= $3)"
+            "SELECT COUNT(*) FROM household WHERE county_id = $1 AND village_id = $2 AND (until_day IS NULL OR until_day > $3)"
         ),
         args![village, day],
     )?;
@@ -233,7 +233,7 @@ pub fn count_village_households_and_people(tx: &mut Tx<'_>, village: PlaceId, da
         sql!(
             "SELECT COUNT(DISTINCT m.resident_id) FROM membership m
              JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
-             WHERE m.county_id = $1 AND p.village_id = $2 AND m.from_day <= $3 AND (m.until_day IS NULL OR m.until_day >= $3)"
+             WHERE m.county_id = $1 AND p.village_id = $2 AND m.from_day <= $3 AND (m.until_day IS NULL OR m.until_day > $3)"
         ),
         args![village, day],
     )?;
@@ -252,7 +252,7 @@ pub fn count_place_households_and_people(
     let people = tx.fetch_number(
         sql!(
             "SELECT COUNT(DISTINCT resident_id) FROM membership
-             WHERE county_id = $1 AND place_id = $2 AND from_day <= $3 AND (until_day IS NULL OR until_day >= $3)"
+             WHERE county_id = $1 AND place_id = $2 AND from_day <= $3 AND (until_day IS NULL OR until_day > $3)"
         ),
         args![place.id, day],
     )?;

@@ -269,6 +269,7 @@ pub(super) async fn add_person(ctx: RequestContext, Path(id): Path<String>, mut 
         return Page(build_household_page(&ctx, &home, fields)).render_unprocessable();
     };
     let (household, place, kind) = (home.household.id, home.household.place, home.membership_kind());
+    let village = find_village(&home.ancestors).map_or(place, |village| village.id);
     let another = fields.has_value("namesake", "1");
     write_or_rerender(&ctx, role, &home, fields, "name", move |uow| {
         let same = |one: &ResidentWithMembership| {
@@ -276,6 +277,9 @@ pub(super) async fn add_person(ctx: RequestContext, Path(id): Path<String>, mut 
         };
         if !another && people::list_by_household(uow.tx, household)?.iter().any(same) {
             return Err(Error::refused(&resident::ResidentRefusal::Namesake));
+        }
+        if !another && !people::list_by_name(uow.tx, village, uow.today, &new.name, 1)?.is_empty() {
+            return Err(Error::refused(&resident::ResidentRefusal::NamesakeElsewhere));
         }
 
         let is_request = from < uow.today && first_day::needs_second_party(uow.tx, place, uow.today)?;

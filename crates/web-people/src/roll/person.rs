@@ -7,11 +7,11 @@ use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
-use civic::id::{PlaceId, ResidentId};
+use civic::id::{HouseholdId, PlaceId, ResidentId};
 use civic::people::account::{Account, AccountKind, AccountStep, create_account_for_phone};
 use civic::people::card::{Card, CardStep};
 use civic::people::departure::{Departure, DepartureKind, DepartureReason};
-use civic::people::household::LABEL_CHARS_MAX;
+use civic::people::household::{LABEL_CHARS_MAX, create as create_household};
 use civic::people::membership::{
     Membership, MembershipKind, MembershipRefusal, find_earliest_membership, validate_new_membership,
 };
@@ -23,6 +23,7 @@ use civic::record::AuditVerb;
 use civic::steps::Steps;
 use civic::time::Day;
 use civic::token::StrEnum;
+use std::collections::BTreeSet;
 use store::people::{account, card, departure, first_day, household, membership, place};
 use store::{Tx, UnitOfWork};
 use web::ListItemLinkView;
@@ -309,7 +310,7 @@ pub(super) async fn correct_membership_start_day(
     .await
 }
 
-/// Ends the memberships that a move or a death ends.
+/// Ends the memberships that a move or a death ends, and a household in which nobody is left.
 pub(super) async fn record_departure(
     ctx: RequestContext,
     Path(id): Path<String>,
@@ -334,6 +335,13 @@ pub(super) async fn record_departure(
                 uow.update(&older, AuditVerb::Correct)?;
             }
         }
+        for home in BTreeSet::from_iter(ended.iter().filter_map(|membership| membership.household)) {
+            let staying = membership::count_household_members_after_day(uow.tx, home, until)?;
+            if let Ok(emptied) = uow.get(home)?.end(until, staying) {
+                uow.update(&emptied, AuditVerb::End)?;
+            }
+        }
+
         if let Some(last) = ended.first().filter(|_| reason == DepartureReason::Died) {
             departure::open(uow, last, DepartureKind::Died, until)?;
         }
@@ -367,6 +375,14 @@ pub(super) async fn cancel_departure(
     .await
 }
 
+fn insert_household(uow: &mut UnitOfWork<'_, '_>, place: PlaceId, label: &str, from: Day) -> Result<HouseholdId> {
+    let namesakes = household::list_by_label(uow.tx, place, label)?;
+    let created = create_household(uow.new_id(), place, label, from, &namesakes).refuse()?;
+
+    uow.insert(&created, AuditVerb::Create)?;
+    Ok(created.id)
+}
+
 /// Moves the person to another household of the village, from the given day.
 pub(super) async fn move_to_household(
     ctx: RequestContext,
@@ -385,19 +401,25 @@ pub(super) async fn move_to_household(
     let (Some(day), Some(label), Some(place)) = (day, label, to) else {
         return render_person_page_with_errors(&ctx, &person, fields);
     };
-    let found = {
-        let label = label.clone();
-        ctx.read_transaction(move |tx| Ok(household::list_by_label(tx, place, &label)?)).await?
-    };
-    let Some(home) = found.first().map(|h| h.id) else {
+
+    let typed = label.clone();
+    let found = ctx.read_transaction(move |tx| Ok(household::list_by_label(tx, place, &typed)?)).await?;
+    let known = found.first().map(|home| home.id);
+    if known.is_none() && !fields.has_value("new_household", "1") {
         fields.add_error("to", w.t("roll-move-none"));
         return render_person_page_with_errors(&ctx, &person, fields);
-    };
+    }
+
     let id = person.resident.id;
     write_or_rerender(&ctx, role, &person, fields, "day", move |uow| {
+        let home = known.map_or_else(|| insert_household(uow, place, &label, day), Ok)?;
         let memberships = membership::list_by_resident(uow.tx, id)?;
         // An owner's membership stays: moving household does not change who owns a home.
         let goes = |m: &&Membership| m.until.is_none() && m.household.is_some() && m.kind != MembershipKind::Owner;
+        if !memberships.iter().any(|membership| goes(&membership)) {
+            return Err(Error::Store(store::Error::Clash));
+        }
+
         for before in memberships.iter().filter(goes) {
             if before.is_corrected_by_move_on(day, &memberships, uow.today) {
                 uow.update(&Membership { place, household: Some(home), ..before.clone() }, AuditVerb::Correct)?;
@@ -418,9 +440,6 @@ pub(super) async fn move_to_household(
             let next = validate_new_membership(next, &others).refuse()?;
             uow.update(&ended, AuditVerb::End)?;
             uow.insert(&next, AuditVerb::Create)?;
-        }
-        if uow.written_audit_entries().is_empty() {
-            return Err(Error::Store(store::Error::Clash));
         }
         Ok(success_url(id, "move"))
     })

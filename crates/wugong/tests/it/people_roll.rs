@@ -56,17 +56,12 @@ fn a_household_is_noted_with_its_people_and_ends_with_dates() {
         person.form_ending("/leave").set("why", "died").set("until", "2026-12-31").send().is(422).says("今天以后");
         person.form_ending("/leave").set("why", "died").set("until", "2026-04-11").send().is(303);
         visitor.get(&person.path).ok().says("到2026年4月11日").omits("roll-move-go");
-        home.visitor.get(&home.path).form_ending("/end").set("until", "2026-04-10").send().is(422).says("该户还有1人");
-        visitor
-            .get(&home.path)
-            .form_ending("/end")
-            .set("until", "2026-04-12")
-            .send()
-            .is(303)
-            .follow()
-            .says("到2026年4月12日为止");
+        visitor.get(&home.path).ok().says("到2026年4月11日为止");
+        list(&visitor).says("在册0户，0人");
+
         let label = list(&visitor).form("/roll/household").set("label", "西巷３号");
-        label.set("place", &town.hamlet.to_string()).set("from", "2026-04-13").send().is(303);
+        let empty = label.set("place", &town.hamlet.to_string()).set("from", "2026-04-12").send().is(303).follow();
+        empty.form_ending("/end").set("until", "2026-04-12").send().is(303).follow().says("到2026年4月12日为止");
         assert!(town.verify().problems.is_empty());
     });
 }

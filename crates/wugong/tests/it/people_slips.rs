@@ -20,3 +20,46 @@ fn a_roll_of_persons_names_who_is_left_out_and_tells_namesakes_apart() {
         clerk.get(&format!("{meeting}/sheet")).ok().says("张伟（北巷1号）").says("张伟（北巷2号）");
     });
 }
+
+fn open_person(town: &Town, person: civic::id::ResidentId) -> crate::page::Page {
+    town.staff(StaffRole::Committee, town.village).get(&format!("/roll/person/{person}")).ok()
+}
+
+fn open_roll(town: &Town) -> crate::page::Page {
+    town.staff(StaffRole::Committee, town.village).get("/roll").follow().ok()
+}
+
+#[test]
+fn a_death_leaves_the_totals_on_its_day_and_comes_back_with_its_household() {
+    on_both(|town| {
+        let [alone, _] =
+            ["孙有才", "周秀英"].map(|name| town.villager(town.hamlet, town.household(town.hamlet, name), name));
+
+        open_person(town, alone).form_ending("/leave").set("why", "died").send().is(303);
+        open_roll(town).says("在册1户，1人").hides("孙有才");
+
+        open_person(town, alone).form_ending("/stay").send().is(303);
+        open_roll(town).says("在册2户，2人");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
+fn a_split_makes_its_household_and_a_second_entry_of_the_person_is_asked_about() {
+    on_both(|town| {
+        let parents = town.household(town.hamlet, "北巷1号");
+        let [_, son] = ["陈老根", "陈建国"].map(|name| town.villager(town.hamlet, parents, name));
+
+        let split =
+            open_person(town, son).form_ending("/move").set("place", &town.hamlet.to_string()).set("to", "北巷9号");
+        let refused = split.send().is(422).shows("roll-move-none");
+        assert_eq!(refused.html().matches("\" open>").count(), 1);
+
+        refused.form_ending("/move").tick("new_household", "1").send().is(303);
+        let again = open_roll(town).says("在册2户，2人").click("北巷1号").form_ending("/person").set("name", "陈建国");
+
+        let asked = again.send().is(422).shows("refusal-resident-namesake-elsewhere");
+        asked.form_ending("/person").tick("namesake", "1").send().is(303);
+        open_roll(town).says("在册2户，3人");
+    });
+}

@@ -217,7 +217,7 @@ fn an_older_night_is_compared_with_the_newest_on_sqlite() {
     back_up();
 
     let said = ends(informed.run(&["restore", older.to_str().unwrap()]), 0, "releases them: 1.");
-    assert!(said.contains("/taken-back: 1."), "{said}");
+    assert!(said.contains("/taken-back: 2."), "his death, and the end of his household: {said}");
 
     let ended = blind.run(&["restore", &root, "--lang", "zh-CN"]);
     let said = ends(ended, 0, "没有更晚的记录");
