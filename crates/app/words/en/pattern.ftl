@@ -55,6 +55,7 @@ column-code = Division code
 column-members = Members
 standings-now = In office
 standings-past = Former
+standings-found-below = Found in the places below
 record-next = Next
 record-due = by { $day }, { $left }
 record-history = History

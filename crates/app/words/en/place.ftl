@@ -153,6 +153,7 @@ succession-duties = { $kind }: { $n }
 succession-old-committee = The former committee of { $place }
 succession-new-committee = The new committee of { $place }
 succession-law = A villagers’ committee hands over within ten days, led by the election committee and supervised by the township (Villagers’ Committees Law, article 24).
+succession-passed-up = An unpublished need that names a new member has gone to the township, and is not on this list.
 succession-remark = What differs from the list
 succession-remark-hint = Leave it empty if all agrees. The township reads it. Name no resident.
 succession-confirm = Checked and taken over

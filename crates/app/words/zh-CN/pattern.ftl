@@ -55,6 +55,7 @@ column-code = 区划代码
 column-members = 家庭成员
 standings-now = 在任
 standings-past = 已离任
+standings-found-below = 在下级单位找到的
 record-next = 待办
 record-due = { $day }前，{ $left }
 record-history = 办理经过

@@ -134,6 +134,7 @@ succession-duties = { $kind }：{ $n }件
 succession-old-committee = { $place }上一届
 succession-new-committee = { $place }新一届
 succession-law = 村委会换届以后十日内移交，由村民选举委员会主持，乡镇监督（村委会组织法第二十四条）。
+succession-passed-up = 尚未公开的反映，凡提到新任成员姓名的，已转乡镇办理，不在本清单内。
 succession-remark = 与实际不符之处
 succession-remark-hint = 全部相符的不填。内容乡镇可见，请勿写村民姓名。
 succession-confirm = 核对并接收

@@ -289,7 +289,6 @@ impl Appointment {
 pub const DOCUMENT_NAME_CHARS_MAX: usize = 80;
 
 refusals! {
-    #[derive(Copy)]
     pub enum AppointmentRefusal {
         /// The role does not exist at this level of place.
         PostNotThere => Invalid("refusal-standing-post-not-there").field("post"),
@@ -302,7 +301,7 @@ refusals! {
         /// Nobody may end their own appointment, or a county could be left without an officer.
         Own => Conflict("refusal-standing-own").field("until"),
         /// Nobody sits on both a committee and its supervision (Villagers' Committees Law art. 37).
-        Excluded { held: StaffRole } => Invalid("refusal-standing-excluded").values(held),
+        Excluded { name: String, held: StaffRole } => Invalid("refusal-standing-excluded").values(name, held),
     } wraps {
         Text(TextFieldError),
     }
@@ -352,6 +351,7 @@ pub const fn role_representing_place_level(level: PlaceLevel) -> Option<StaffRol
 /// level, and `giver` is the grantor's role.
 pub fn validate_new_appointment(
     standing: Appointment,
+    name: &str,
     level: PlaceLevel,
     giver: StaffRole,
     others: &[Appointment],
@@ -374,7 +374,7 @@ pub fn validate_new_appointment(
 
     let own = || others.iter().filter(|other| other.account == standing.account);
     if let Some(other) = own().find(|other| other.excludes(&standing)) {
-        return Err(AppointmentRefusal::Excluded { held: other.role });
+        return Err(AppointmentRefusal::Excluded { name: name.to_owned(), held: other.role });
     }
 
     match own().find(|other| other.role == standing.role && other.overlaps(&standing)) {
@@ -678,29 +678,30 @@ mod tests {
 
     #[test]
     fn a_post_begins_where_there_is_such_a_post_and_is_given_from_above() {
-        let begun = validate_new_appointment(committee(), PlaceLevel::Village, StaffRole::Township, &[]).unwrap();
+        let begun =
+            validate_new_appointment(committee(), "王芳", PlaceLevel::Village, StaffRole::Township, &[]).unwrap();
         assert_eq!(begun.document.as_deref(), Some("选举结果公告"));
         for level in [PlaceLevel::County, PlaceLevel::Township, PlaceLevel::Hamlet] {
             assert_eq!(
-                validate_new_appointment(committee(), level, StaffRole::County, &[]),
+                validate_new_appointment(committee(), "王芳", level, StaffRole::County, &[]),
                 Err(AppointmentRefusal::PostNotThere)
             );
         }
         let officer = Appointment { role: StaffRole::Township, ..committee() };
         assert_eq!(
-            validate_new_appointment(officer.clone(), PlaceLevel::Township, StaffRole::Township, &[]),
+            validate_new_appointment(officer.clone(), "王芳", PlaceLevel::Township, StaffRole::Township, &[]),
             Err(AppointmentRefusal::NotGiven)
         );
-        assert!(validate_new_appointment(officer, PlaceLevel::Township, StaffRole::County, &[]).is_ok());
+        assert!(validate_new_appointment(officer, "王芳", PlaceLevel::Township, StaffRole::County, &[]).is_ok());
         for giver in [StaffRole::Committee, StaffRole::Auditor, StaffRole::Facilitator, StaffRole::Supervision] {
             assert_eq!(
-                validate_new_appointment(committee(), PlaceLevel::Village, giver, &[]),
+                validate_new_appointment(committee(), "王芳", PlaceLevel::Village, giver, &[]),
                 Err(AppointmentRefusal::NotGiven)
             );
         }
         let long = Appointment { document: Some("长".repeat(DOCUMENT_NAME_CHARS_MAX + 1)), ..committee() };
         assert!(matches!(
-            validate_new_appointment(long, PlaceLevel::Village, StaffRole::County, &[]),
+            validate_new_appointment(long, "王芳", PlaceLevel::Village, StaffRole::County, &[]),
             Err(AppointmentRefusal::Text(_))
         ));
     }
@@ -711,15 +712,16 @@ mod tests {
         let again = Appointment { from: day("2026-05-01"), ..committee() };
         let held = validate_new_appointment(
             again.clone(),
+            "王芳",
             PlaceLevel::Village,
             StaffRole::County,
             std::slice::from_ref(&first),
         );
         assert_eq!(held, Err(AppointmentRefusal::Held { from: first.from }));
         let over = first.end(day("2026-04-30"), (account(9), StaffRole::County)).unwrap();
-        assert!(validate_new_appointment(again, PlaceLevel::Village, StaffRole::County, &[over]).is_ok());
+        assert!(validate_new_appointment(again, "王芳", PlaceLevel::Village, StaffRole::County, &[over]).is_ok());
         let other = Appointment { role: StaffRole::Facilitator, ..committee() };
-        assert!(validate_new_appointment(other, PlaceLevel::Village, StaffRole::County, &[first]).is_ok());
+        assert!(validate_new_appointment(other, "王芳", PlaceLevel::Village, StaffRole::County, &[first]).is_ok());
     }
 
     #[test]

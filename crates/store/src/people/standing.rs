@@ -295,3 +295,26 @@ pub fn list_posts_by_account(
     }
     Ok(posts)
 }
+
+/// An appointment below the place at which somebody searches.
+#[derive(Clone, Debug)]
+pub struct HolderBelow {
+    pub name: String,
+    pub place_name: String,
+    pub place_code: String,
+}
+
+/// Lists up to 20 holders of a post below `place` whose names contain `words`.
+pub fn search_holders_below(tx: &mut Tx<'_>, place: PlaceId, words: &str, today: Day) -> Result<Vec<HolderBelow>> {
+    let rows: Vec<(String, String, String)> = tx.fetch_all(
+        sql!(
+            "SELECT DISTINCT a.name, p.name, p.code FROM place p CROSS JOIN standing s CROSS JOIN account a
+             WHERE p.county_id = $1 AND p.id <> $2 AND $2 IN (p.township_id, p.root_id)
+                 AND s.county_id = $1 AND s.place_id = p.id AND (s.until_day IS NULL OR s.until_day >= $4)
+                 AND a.county_id = $1 AND a.id = s.account_id AND a.name LIKE $3 ESCAPE '!'
+             ORDER BY p.code, a.name LIMIT 20"
+        ),
+        args![place, super::household::build_contains_like_pattern(words), today],
+    )?;
+    Ok(rows.into_iter().map(|(name, place_name, place_code)| HolderBelow { name, place_name, place_code }).collect())
+}

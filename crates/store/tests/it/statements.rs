@@ -228,6 +228,7 @@ const WALKS: &[(&str, &str)] = &[
     ("SELECT COUNT(*) FROM (SELECT id FROM promise ", "it counts one range of an index, a thousand rows at most"),
     ("SELECT j.id, j.title, p.name FROM place p ", "it walks the places, and reads the projects of those that fit"),
     ("SELECT a.id, a.name, MIN(p.name) FROM place p ", "it walks the places, when a jury is chosen"),
+    ("SELECT DISTINCT a.name, p.name, p.code FROM place p ", "it walks the places, when an officer searches the posts"),
     ("SELECT DISTINCT a.name FROM place p ", "it walks the places, when a survey's remarks are routed"),
     ("SELECT x.household_id, COUNT(*) FROM place p ", "it walks the places, when a survey opens"),
     ("SELECT h.id, p.id, p.village_id, p.township_id FROM place p ", "the same"),

@@ -50,11 +50,17 @@ async fn load_authorised_staff(ctx: &RequestContext, id: &str, hands_on: bool) -
             Ok((account, standings, credential::list_active(tx, id)?, path))
         })
         .await?;
+
+    // An account stays filed where it began, but the office that holds its post today manages it.
+    let is_open = |post: &Appointment| post.until.is_none_or(|until| ctx.today <= until);
+    let mut open_paths = standings.iter().filter(|(post, ..)| is_open(post)).map(|(.., path)| path);
+    let path = open_paths.find(|path| ctx.is_allowed(Action::GrantStanding, path)).cloned().unwrap_or(path);
+
     let giver = ctx.authorise(&path, Visibility::Draft)?.ok_or(Error::Forbidden)?;
 
     let obstacle = standings
         .iter()
-        .filter(|(post, ..)| post.until.is_none_or(|until| ctx.today <= until))
+        .filter(|(post, ..)| is_open(post))
         .any(|(post, _, path)| !ctx.is_allowed(Action::GrantStanding, path) || !can_grant_role(giver, post.role))
         .then_some(AppointmentRefusal::NotGiven);
     if let Some(refusal) = obstacle.as_ref().filter(|_| hands_on) {

@@ -9,7 +9,7 @@ use civic::people::place::Place;
 use civic::people::standing::{Action, StaffRole, can_grant_role, staff_roles_at_place_level};
 use civic::time::Day;
 use civic::token::StrEnum;
-use store::people::standing::AppointmentWithHolder;
+use store::people::standing::{AppointmentWithHolder, HolderBelow, search_holders_below};
 use web::parts::duty::LegalDutyView;
 use web::parts::place::requested_or_own_place_code;
 use web::pattern::{Address, Cell, Column, Head, Link, List, ListQuery, ListWords, RowCount, TagKind};
@@ -182,7 +182,31 @@ pub(super) async fn list_appointments(ctx: RequestContext, asked: FormState) -> 
     let seat = load_authorised_place(&ctx, &code).await?;
 
     let layout = PageLayout::for_place(&ctx, &seat.ancestors);
-    build_list(&ctx, &layout, &seat, &FormStates::new(&ctx, None), &asked)?.respond(layout).await
+
+    let mut list = build_list(&ctx, &layout, &seat, &FormStates::new(&ctx, None), &asked)?;
+    let words = ListQuery::parse(&asked).words().to_owned();
+    if !words.is_empty() && !seat.below.is_empty() {
+        let (place, today) = (seat.own.id, ctx.today);
+        let holders = ctx.read_transaction(move |tx| Ok(search_holders_below(tx, place, &words, today)?)).await?;
+        list.page.html_above += &render_holders_below(&layout, holders)?;
+    }
+    list.respond(layout).await
+}
+
+#[derive(Template)]
+#[template(path = "people/standing/below.html")]
+struct HoldersBelow<'a> {
+    layout: &'a PageLayout,
+    holders: Vec<web::ListItemLinkView>,
+}
+
+fn render_holders_below(layout: &PageLayout, holders: Vec<HolderBelow>) -> Result<String> {
+    let link = |holder: HolderBelow| web::ListItemLinkView {
+        href: format!("/standings?at={}", holder.place_code),
+        name: holder.name,
+        text: holder.place_name,
+    };
+    Ok(HoldersBelow { layout, holders: holders.into_iter().map(link).collect() }.render()?)
 }
 
 /// `form` is the prefix of the refused form's ids.

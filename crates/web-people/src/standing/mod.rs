@@ -201,7 +201,8 @@ fn insert_appointment(
         document: what.document.clone(),
         namesake_on: (identity == Identity::Namesake).then_some(uow.today),
     };
-    let standing = law::validate_new_appointment(standing, what.place.kind.level(), what.giver, &others).refuse()?;
+    let level = what.place.kind.level();
+    let standing = law::validate_new_appointment(standing, &newcomer.name, level, what.giver, &others).refuse()?;
     uow.insert(&standing, AuditVerb::Create)?;
     Ok(account.id)
 }

@@ -68,7 +68,7 @@ links-nobody = Nobody needs a new slip. If slips were lost, tick the box.
 links-once = This is shown only once. Print it now and cut along the dashed lines.
 links-how = Scan the code and set your password before { $until }. It works once. Give it to nobody.
 
-refusal-standing-excluded = This person holds another post here at the same time: { $held }. Nobody may sit on both the committee and its supervision (Villagers' Committees Law art. 37).
+refusal-standing-excluded = { $name } holds another post here at the same time: { $held }. Nobody may sit on both the committee and its supervision (Villagers' Committees Law art. 37).
 refusal-namesake-unanswered = Somebody of this name is in office: { $holders }. Please say whether it is the same person.
 refusal-namesake-several = Several people have this name. Please give this person's user name.
 standing-known-holder = { $name } ({ $post }, { $place })

@@ -68,7 +68,7 @@ links-nobody = 没有人需要新纸条。如纸条丢失，请勾选重新生�
 links-once = 只显示这一次，请现在打印，沿虚线剪开。
 links-how = 请在{ $until }以前扫码，自己设密码。只能用一次，不要给别人。
 
-refusal-standing-excluded = 这个人同一时间在本村任{ $held }。村委会成员和监督委员会成员不能兼任（村民委员会组织法第三十七条）。
+refusal-standing-excluded = { $name }同一时间在本村任{ $held }。村委会成员和监督委员会成员不能兼任（村民委员会组织法第三十七条）。
 refusal-namesake-unanswered = 已经有同名的人在任：{ $holders }。请选是不是同一个人。
 refusal-namesake-several = 同名的有好几位，请填上他本人的登录名。
 standing-known-holder = { $name }（{ $place }{ $post }）
