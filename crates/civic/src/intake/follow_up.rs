@@ -1,5 +1,5 @@
 //! A follow-up asks the resident who reported a need or fault whether it is really fixed. It is asked once, two weeks
-//! after staff reported it done, or at once for a small job. States and reasons: `docs/reference/promises.md`.
+//! after staff reported it done, or at once for a small job or a fault. States and reasons: `docs/reference/promises.md`.
 
 use crate::decide::promise::{Promise, PromiseState, RESIDENT_CONFIRMATION_WINDOW_DAYS, ResidentVerdictOnPromise};
 use crate::id::{FollowUpId, MatterId, PlaceId, PromiseId, ResidentId};
@@ -54,7 +54,7 @@ pub struct FollowUpContext {
     pub askable: bool,
     /// The day on which the need or fault was reported done.
     pub done: Option<Day>,
-    /// How long after `done` the question is due. For a small job it also brings the news, and so does not wait.
+    /// How long after `done` the question is due. For a small job or a fault it also brings the news, and so does not wait.
     pub delay_days: i32,
     /// The promise that was reported done. The resident's verdict applies to it.
     pub promise: Option<PromiseId>,
@@ -114,7 +114,7 @@ impl FollowUpContext {
             channel: if fault.helper.is_some() { ReplyChannel::PrintedList } else { ReplyChannel::Slip },
             askable,
             done: fault.settled_on.filter(|_| askable),
-            delay_days: FOLLOW_UP_DELAY_DAYS,
+            delay_days: 0,
             promise: None,
         }
     }

@@ -85,14 +85,14 @@ pub fn load_follow_up_context(tx: &mut Tx<'_>, subject: TicketId) -> Result<Foll
     })
 }
 
-/// Lists the needs and faults for the worker to check: those reported done a few weeks ago, and those with an open
+/// Lists the needs and faults for the worker to check: those reported done in the last weeks, and those with an open
 /// follow-up question or a stored phone number. It has no pages, because each page would compute the whole union again.
 pub fn list_tickets_to_check(tx: &mut Tx<'_>, today: Day) -> Result<Vec<TicketId>> {
     tx.fetch_all(
         sql!(
             "SELECT c.noun, c.id FROM (
                  SELECT id, CAST('need' AS TEXT) AS noun FROM need WHERE county_id = $1 AND answered_on >= $2 AND answered_on <= $3
-                 UNION SELECT id, 'inspection' FROM inspection WHERE county_id = $1 AND settled_on >= $2 AND settled_on <= $3
+                 UNION SELECT id, 'inspection' FROM inspection WHERE county_id = $1 AND settled_on >= $2 AND settled_on <= $4
                  UNION SELECT n.id, 'need' FROM promise p CROSS JOIN matter o CROSS JOIN matter m CROSS JOIN need n
                      WHERE p.county_id = $1 AND p.shelf = 'kept' AND p.shelf_on >= $2 AND p.shelf_on <= $4 AND o.county_id = $1 AND o.id = p.matter_id
                          AND m.county_id = $1 AND (m.id = COALESCE(o.merged_into, o.id) OR m.merged_into = COALESCE(o.merged_into, o.id))

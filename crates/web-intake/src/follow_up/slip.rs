@@ -39,6 +39,9 @@ pub(super) async fn submit_verdict(ctx: RequestContext, Path(code): Path<String>
     let said = ResidentVerdictOnPromise::parse(form.value("is")).ok_or(Error::Malformed)?;
     let rules = ctx.app.rules(ctx.county.id).await?;
     idempotent_write(&ctx.to_anonymous(), None, &form, move |uow| {
+        // She answers before the worker has asked, so no text message is needed any more.
+        app::intake::follow_up::sweep::save_due_state(uow, subject)?;
+
         let one = follow_up::find_by_need_or_fault(uow.tx, subject)?.ok_or(FollowUpRefusal::NotNow).refuse()?;
         verdict::save_verdict(uow, &rules, &one, said, false)?;
         Ok(slip.clone())

@@ -6,7 +6,7 @@ use app::connections::TextService;
 use app::{Error, Result};
 use askama::Template;
 use civic::intake::answer::ReplyChannel;
-use civic::intake::follow_up::FollowUpState;
+use civic::intake::follow_up::{FollowUp, FollowUpState};
 use civic::intake::referral::TicketId;
 use store::Tx;
 use store::intake::follow_up;
@@ -48,6 +48,11 @@ pub async fn render_follow_up_partial(ctx: &RequestContext, subject: TicketId, f
         })
         .await?;
     let (w, today) = (ctx.locale(), ctx.today);
+
+    // The worker writes the question only at night, and the slip need not wait for that.
+    let unwritten = || FollowUp::new(subject.uuid().into(), &report, today);
+    let (due, _) = one.clone().unwrap_or_else(unwritten).advance_to_day(&report, today);
+
     let state = one.as_ref().map_or(FollowUpState::Waiting, |one| one.state);
     let offer = if state != FollowUpState::Waiting || !report.can_still_ask(today) {
         None
@@ -61,7 +66,7 @@ pub async fn render_follow_up_partial(ctx: &RequestContext, subject: TicketId, f
         digits: report.code.to_digit_string(),
         // Do not ask the follow-up question if it concerns a promise, because the promise shows its own confirmation
         // question on the receipt page.
-        asks: one.as_ref().is_some_and(|one| one.can_be_answered(today) && one.promise.is_none()),
+        asks: due.can_be_answered(today) && due.promise.is_none(),
         said: match state {
             FollowUpState::Mended => Some(w.t("follow-up-thanks")),
             FollowUpState::NotMended if report.askable && report.done.is_none() => Some(w.t("follow-up-put-back")),

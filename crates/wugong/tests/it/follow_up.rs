@@ -206,6 +206,22 @@ fn a_fault_that_is_not_mended_opens_again() {
 }
 
 #[test]
+fn a_mended_fault_can_be_disputed_at_once_without_the_worker() {
+    on_both(|town| {
+        let (clerk, facility) = manage::old(town);
+        let slip = manage::report(&town.visitor(), &facility, "盖板松了");
+        town.visitor().get(&slip).ok().offers_no("/mended");
+
+        let fault = manage::fault(&clerk, &facility);
+        clerk.get(&fault).form_ending("/mend").set("answer", "垫稳了").send().is(303);
+        town.visitor().get(&slip).ok().form_ending("/mended").press("is", "not").is(303);
+
+        clerk.get(&fault).ok().shows("follow-up-is-back");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
 fn erasure_takes_the_number_and_the_question_along() {
     on_both(|town| {
         let own = town.resident(person(town, "李秀英"));

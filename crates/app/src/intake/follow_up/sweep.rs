@@ -9,16 +9,22 @@ use store::UnitOfWork;
 use store::intake::follow_up;
 use store::people::county::County;
 
-fn advance_follow_up(uow: &mut UnitOfWork<'_, '_>, app: &App, subject: TicketId) -> Result<()> {
+/// Brings a follow-up to today's state. Returns the number to which its question is due as a text message.
+pub fn save_due_state(uow: &mut UnitOfWork<'_, '_>, subject: TicketId) -> Result<Option<String>> {
     let (report, today) = (follow_up::load_follow_up_context(uow.tx, subject)?, uow.today);
     let stored = follow_up::find_by_need_or_fault(uow.tx, subject)?;
     let before = stored.clone().unwrap_or_else(|| FollowUp::new(uow.new_id(), &report, today));
     let (after, phone) = before.advance_to_day(&report, today);
-    if after == before {
-        return Ok(());
+
+    if after != before {
+        follow_up::save(uow, &after, stored.is_none())?;
     }
-    follow_up::save(uow, &after, stored.is_none())?;
-    if let Some(phone) = phone {
+    Ok(phone)
+}
+
+fn advance_follow_up(uow: &mut UnitOfWork<'_, '_>, app: &App, subject: TicketId) -> Result<()> {
+    if let Some(phone) = save_due_state(uow, subject)? {
+        let (report, today) = (follow_up::load_follow_up_context(uow.tx, subject)?, uow.today);
         let (w, to) =
             (app.locale(Lang::Zh), app.absolute_url_for_tx_county(uow.tx, &build_receipt_url(subject, report.code))?);
         let message =
