@@ -612,4 +612,5 @@ survey-keep-question = It asks nothing about a person. Keep it; a second person 
 survey-finding-disabled = Left out: the row is disabled.
 survey-type-one = Type one sheet
 brands-total = { $n } in all
+brands-year = chosen in { $year }
 survey-plain-is-single = A question with options and no type counts as a single choice. Change the type where several may be ticked.

@@ -609,4 +609,5 @@ survey-keep-question = 这道题不问个人情况，保留。开始以前另请
 survey-finding-disabled = 未导入：这一行标了 disabled。
 survey-type-one = 逐份录入
 brands-total = 共{ $n }个
+brands-year = { $year }年评出
 survey-plain-is-single = 有选项、没写题型的，都按单选题处理。可以多选的，请改题型。

@@ -141,6 +141,7 @@ refusals! {
         DayToCome => Invalid("refusal-organisation-day-to-come").field("since"),
         /// The date is before the last state change.
         TooEarly { from: Day } => Invalid("refusal-organisation-too-early").field("since").values(from),
+        NameTaken => Invalid("refusal-organisation-name-taken").field("name"),
         /// Open work must end or pass to a successor first.
         WorkIsOpen => Conflict("refusal-organisation-work-is-open").field("state"),
     } wraps {
@@ -244,6 +245,12 @@ impl Organisation {
             && self.is_at_work()
             && self.place == old.place
             && (self.parent.is_none() || self.parent == old.parent)
+    }
+
+    /// Forms offer an organisation by its name and place. `neighbours` are those of its place that are not dissolved.
+    pub fn check_name_is_free(&self, neighbours: &[Self]) -> Result<(), OrganisationRefusal> {
+        let is_taken = neighbours.iter().any(|other| other.id != self.id && text::looks_same(&other.name, &self.name));
+        if is_taken { Err(OrganisationRefusal::NameTaken) } else { Ok(()) }
     }
 
     pub fn with_document(self, typed: &str) -> Result<Self, OrganisationRefusal> {

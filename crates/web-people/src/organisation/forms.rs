@@ -21,6 +21,8 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 /// Maximum number of places offered in the form.
 const PLACE_OPTIONS_MAX: u32 = 200;
+/// Far more organisations than one place has.
+const NEIGHBOURS_MAX: u32 = 10_000;
 
 /// The place options of a form. `ancestors` holds the requested (or the user's own) place and its ancestors; `places` holds
 /// that place and its children.
@@ -123,6 +125,10 @@ fn load_parent_organisation(tx: &mut Tx<'_>, typed: &str) -> Result<Option<Organ
     }
 }
 
+fn check_name_is_free(tx: &mut Tx<'_>, named: &Organisation) -> Result<()> {
+    named.check_name_is_free(&organisation::list_by_place(tx, named.place, None, NEIGHBOURS_MAX)?).refuse()
+}
+
 /// Creates an organisation in the `Preparing` state.
 pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
@@ -145,6 +151,7 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
             };
             let id = uow.new_id();
             let made = law::create_organisation(id, &form, uow.today)?.with_document(&document).refuse()?;
+            check_name_is_free(uow.tx, &made)?;
             uow.insert(&made, AuditVerb::Create)?;
             Ok(format!("/organisations/{id}"))
         })
@@ -254,6 +261,10 @@ pub(super) async fn update_organisation(
         let old = uow.get(id)?;
         let new = old.update_name_and_contact(&name, &contact)?.with_document(&document).refuse()?;
         shown.check(&list_organisation_values(&old))?;
+
+        if new.name != old.name {
+            check_name_is_free(uow.tx, &new)?;
+        }
 
         uow.update(&new, AuditVerb::Change)?;
         Ok(format!("/organisations/{id}"))

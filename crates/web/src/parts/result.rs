@@ -160,6 +160,6 @@ pub fn build_brand_card(brand: &Brand, pairs: &[PhotoPair], w: &Locale) -> Card 
         },
         tag: None,
         line: None,
-        facts: vec![brand.place_name.clone(), kind],
+        facts: vec![brand.place_name.clone(), kind, w.t1("brands-year", "year", brand.chosen_on.year().to_string())],
     }
 }

@@ -219,3 +219,18 @@ fn a_committee_keeps_neither_the_entry_nor_the_accounts_of_its_supervision() {
         move_on(&township, &page, "dissolved", &town.today().to_string()).is(303);
     });
 }
+
+#[test]
+fn an_organisation_is_registered_once_in_its_place() {
+    on_both(|town| {
+        let office = town.staff(StaffRole::County, town.root);
+        enter(&office, "429990101000", "chamber", "官桥镇商会");
+        let other = enter(&office, "429990101000", "chamber", "官桥镇青年商会");
+
+        let again = office.get("/organisations/new").ok().form("/organisations/new").set("at", "429990101000");
+        again.set("kind", "chamber").set("name", "官桥镇商会").send().is(422).shows("refusal-organisation-name-taken");
+
+        let rename = office.get(&format!("{other}/keep")).ok().form_ending("/change").set("name", "官桥镇商会");
+        rename.send().is(422).shows("refusal-organisation-name-taken");
+    });
+}

@@ -26,6 +26,7 @@ organisation-state-dormant = asleep
 organisation-state-dissolved = dissolved
 refusal-organisation-branch = Only an association has branches, and a branch is of the same kind
 refusal-organisation-own-parent = An organisation cannot belong to itself
+refusal-organisation-name-taken = This place already has an organisation of that name.
 refusal-organisation-out-of-order = It is { $from } now and cannot become { $to } in one step
 refusal-organisation-too-early = That is too early: write { $from } or later
 organisations-title = Organisations

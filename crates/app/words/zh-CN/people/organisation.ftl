@@ -26,6 +26,7 @@ organisation-state-dormant = 暂停活动
 organisation-state-dissolved = 已解散
 refusal-organisation-branch = 只有协会才有分会，分会要和总会是同一种
 refusal-organisation-own-parent = 上级组织不能是本组织
+refusal-organisation-name-taken = 这个地方已经登记过同名的组织，不用再登记。
 refusal-organisation-out-of-order = 当前状态为“{ $from }”，不能直接变更为“{ $to }”
 refusal-organisation-too-early = 日期不能早于{ $from }
 organisations-title = 组织

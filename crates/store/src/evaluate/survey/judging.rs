@@ -41,7 +41,7 @@ pub fn list_staff_names_within(tx: &mut Tx<'_>, place: PlaceId, today: Day) -> R
     Ok(rows.into_iter().map(|(name,)| name).collect())
 }
 
-/// A place's latest brand or feature.
+/// A brand or feature that a selection gave to a place.
 #[derive(Clone, Debug)]
 pub struct Brand {
     pub survey: SurveyId,
@@ -52,6 +52,8 @@ pub struct Brand {
     pub name: String,
     pub evidence: Vec<MatterId>,
     pub description: String,
+    /// The last day of its selection.
+    pub chosen_on: Day,
 }
 
 impl FromRow for Brand {
@@ -66,6 +68,7 @@ impl FromRow for Brand {
             name: row.get()?,
             evidence: codec::matter_ids::read(row)?,
             description: row.get()?,
+            chosen_on: row.get()?,
         })
     }
 }
@@ -74,14 +77,18 @@ impl FromRow for Brand {
 pub fn list_brands(tx: &mut Tx<'_>, within: PlaceId) -> Result<Vec<Brand>> {
     let mut all: Vec<Brand> = tx.fetch_all(
         sql!(
-            "SELECT b.survey_id, p.id, p.name, p.code, p.village_id IS NOT NULL, b.name, b.evidence, b.description
-             FROM survey_subject b CROSS JOIN place p
+            "SELECT b.survey_id, p.id, p.name, p.code, p.village_id IS NOT NULL, b.name, b.evidence, b.description, s.until_on
+             FROM survey_subject b CROSS JOIN place p CROSS JOIN survey s
              WHERE b.county_id = $1 AND b.state = 'brand' AND p.county_id = $1 AND p.id = b.place_id
+             AND s.county_id = $1 AND s.id = b.survey_id
              AND $2 IN (p.id, p.township_id, p.root_id) ORDER BY p.code, b.survey_id DESC LIMIT 5000"
         ),
         args![within],
     )?;
-    all.dedup_by_key(|one| one.place);
+
+    // A brand that is chosen again stands once, with its latest year.
+    let mut seen = std::collections::BTreeSet::new();
+    all.retain(|brand| seen.insert((brand.place, brand.name.clone())));
     Ok(all)
 }
 

@@ -97,6 +97,7 @@ pub(super) async fn show_report(ctx: RequestContext, Path(id): Path<String>, ask
         return export_figures(&ctx, format, loaded.noun).await;
     }
 
+    let file_name = format!("annual-report-{}-{}", loaded.place_code(), loaded.noun.until.year());
     let Page(page) = build_report_page(&ctx, loaded, own, FormState::empty(&ctx.app)).await?;
     if !wants_pdf_or_docx(&asked) {
         return Page(page).render_ok();
@@ -106,7 +107,7 @@ pub(super) async fn show_report(ctx: RequestContext, Path(id): Path<String>, ask
     let url = ctx.read_transaction(move |tx| Ok(app.absolute_url_for_tx_county(tx, &path)?)).await?;
     let sheet = page.document.into_printable(&ctx, ctx.locale().t1("annual-check-at", "url", url)).await?;
 
-    render_pdf_or_docx(&ctx, &asked, "annual-report", sheet).await
+    render_pdf_or_docx(&ctx, &asked, &file_name, sheet).await
 }
 
 pub(super) async fn build_report_page(

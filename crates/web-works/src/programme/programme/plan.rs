@@ -216,7 +216,8 @@ fn build_task_view(
 fn list_places_with_brands(tx: &mut Tx<'_>, of: &Programme) -> Result<Vec<programme::ListedLocalBrand>> {
     let mut places = programme::list_brands(tx, of.id)?;
 
-    for chosen in store::evaluate::survey::list_brands(tx, of.place)? {
+    // A place's latest brand comes first, and so is written last.
+    for chosen in store::evaluate::survey::list_brands(tx, of.place)?.into_iter().rev() {
         if let Some(listed) = places.iter_mut().find(|one| one.brand.place == chosen.place) {
             listed.brand.text = chosen.name;
         }
