@@ -85,7 +85,7 @@ export async function run({ page: anybody, mode, open, step, press, pdf, axe, no
     await assertLimits(resident, ".doors", { screens: 2, controls: 35, bottom: 400 });
     await takePicture(resident, "home");
     await press(resident, "elder");
-    await assertLimits(resident, ".doors", { screens: 2, controls: 21, bottom: 400 });
+    await assertLimits(resident, ".doors", { screens: 2, controls: 22, bottom: 400 });
   });
   await step("the matter on home fits three screens in large type and else two and a half, and prints on two sheets", async () => {
     await resident.goto(await resident.locator("#settled .items a").getAttribute("href"));

@@ -21,6 +21,8 @@ str_enum! {
         Announcement = "announcement",
         /// The current edition of a case study.
         Case = "case",
+        /// A resident's proposal that its review has shown.
+        Proposal = "proposal",
         /// A priority vote with its options.
         Poll = "poll",
         /// The question of an opinion-gathering conversation.
@@ -246,7 +248,6 @@ unlisted! {
     crate::intake::open311::outbound::OutboundRequest,
     crate::intake::open311::partner::Partner,
     crate::intake::danger::Danger,
-    crate::intake::idea::IdeaLinks,
     crate::build::resource::Resource,
     crate::programme::annual_report::AnnualReport,
     decide::sounding::StrawPoll,

@@ -43,3 +43,8 @@ INSERT INTO wait_unfilled (county_id) SELECT id FROM county WHERE TRUE ON CONFLI
 INSERT INTO job (county_id, id, kind, payload, state, due_at, attempts, claimed_until, problem, created_at)
 SELECT county_id, id, 'promise', '', 'waiting', 0, 0, 0, NULL, 0 FROM place WHERE parent_id IS NULL
 ON CONFLICT (county_id, id) DO UPDATE SET kind = 'promise', state = 'waiting', due_at = 0, attempts = 0, claimed_until = 0;
+
+-- Proposals enter the search.
+DELETE FROM job WHERE kind = 'search';
+INSERT INTO job (county_id, id, kind, payload, state, due_at, attempts, claimed_until, problem, created_at)
+    SELECT id, id, 'search', '', 'waiting', created_at, 0, 0, NULL, created_at FROM county;

@@ -70,6 +70,15 @@ async fn list_consultations(ctx: RequestContext, asked: FormState) -> Result<Res
     list.add_column(Column::title("column-title"), |row| {
         Cell::new(&row.title).linked(format!("/{}s/{}", row.kind.as_str(), row.id))
     });
+    list.add_column(Column::state("column-state"), |row| {
+        let is_open = row.state == "open";
+        let key = if is_open && row.until < ctx.today {
+            "consultations-awaits-result".to_owned()
+        } else {
+            format!("{}-state-{}", row.kind.as_str(), row.state)
+        };
+        Cell::new(w.t(&key)).tagged(web::pattern::TagKind::open_if(is_open))
+    });
     list.add_column(Column::fact("column-kind"), |row| w.enum_label(row.kind));
     list.add_column(Column::fact("column-place"), |row| row.place_name.clone());
     list.add_column(Column::fact("column-until"), |row| row.until);

@@ -81,6 +81,7 @@ menu-section-record = Record
 board-title = Notice board
 display-title = Type and colours
 consultations-none = Nobody has been asked yet.
+consultations-awaits-result = Closed, result to come
 levies-none = There is no levy here. The committee begins one on the page of a matter about works.
 help-title = Manual
 help-chinese-only = The manual is in Chinese only.

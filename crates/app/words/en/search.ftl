@@ -40,6 +40,7 @@ search-kind-programme = programme
 search-kind-local_brand = local brand
 search-kind-task = task
 search-kind-retirement = notice of closure
+search-kind-proposal = proposal
 search-kind-bill = Bill
 search-whom-to-ask = Whom to ask
 search-doors = Not found? Go straight to one of these

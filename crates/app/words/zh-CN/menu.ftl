@@ -81,6 +81,7 @@ menu-section-record = 记录
 board-title = 公开栏
 display-title = 显示设置
 consultations-none = 还没有征求过意见。
+consultations-awaits-result = 已截止，等结果
 levies-none = 这里没有筹资筹劳。村委会在一件要修建的事的页面上发起。
 help-title = 使用手册
 help-chinese-only = 手册只有中文。

@@ -40,6 +40,7 @@ search-kind-programme = 共同缔造活动
 search-kind-local_brand = 各地的特色
 search-kind-task = 任务
 search-kind-retirement = 停用公告
+search-kind-proposal = 村民提议
 search-kind-bill = 报账单
 search-whom-to-ask = 找人问一问
 search-doors = 没找到？可以直接办

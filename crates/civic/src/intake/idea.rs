@@ -5,6 +5,7 @@ use crate::decide::topic::TopicState;
 use crate::id::{IdeaId, MatterId, NeedId, OptionId};
 use crate::intake::need::{Need, NeedEntryPoint, NeedState};
 use crate::intake::proposal::Proposal;
+use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use crate::record::{AuditFieldWriter, Auditable, DossierTextVisibility, EntityKind};
 use crate::wait::{PendingTask, Waits};
 use crate::{refusals, str_enum};
@@ -81,6 +82,21 @@ impl Waits for IdeaLinks {
     type Known = bool;
     fn waits(&self, is_taken_up: &bool) -> Vec<PendingTask> {
         self.proposal.iter().flat_map(|one| one.list_pending_tasks(self.given_for, *is_taken_up)).collect()
+    }
+}
+
+impl Public for IdeaLinks {
+    fn public(&self) -> Option<SearchListing> {
+        let shown = self.proposal.as_ref().filter(|proposal| proposal.is_shown())?;
+        let heading = SearchResultHeading::new(SearchListingKind::Proposal, shown.since);
+
+        Some(
+            heading
+                .with_title(&shown.title)
+                .with_place(shown.place)
+                .into_root_listing()
+                .with_searchable_texts([&shown.words]),
+        )
     }
 }
 

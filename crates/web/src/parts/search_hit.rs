@@ -28,6 +28,7 @@ fn format_href(kind: SearchListingKind, id: Uuid, parent: Option<Uuid>, number: 
         SearchListingKind::Posting => format!("/postings/{id}"),
         SearchListingKind::Announcement => format!("/announcements/{id}"),
         SearchListingKind::Case => format!("/cases/{id}"),
+        SearchListingKind::Proposal => format!("/ideas/{id}"),
         SearchListingKind::Poll => format!("/polls/{id}"),
         SearchListingKind::Conversation => format!("/conversations/{id}"),
         SearchListingKind::Panel => format!("/panels/{id}"),

@@ -74,6 +74,9 @@ fn every_kind_is_found_listed_and_fed_and_leads_to_a_page_with_its_words() {
             deed.insert(&brand, AuditVerb::Create)?;
             deed.insert(&notice, AuditVerb::Create)
         });
+        let author = town.resident(town.villager(town.hamlet, town.household(town.hamlet, "南巷9号"), "喻红霞"));
+        crate::proposal::shown(town, &crate::proposal::proposal_form(&author, "", "留半间做快递点"));
+
         let (anybody, mut wrong) = (town.visitor(), Vec::new());
         for kind in SearchListingKind::ALL.iter().map(|kind| kind.as_str()) {
             let items = listed(town, &format!("kind={kind}"));
