@@ -19,7 +19,7 @@ const DIGEST_BYTES: usize = 16;
 
 /// The digest of each stored value that a form showed. An empty value has none.
 #[derive(Clone, Debug, Default)]
-pub struct Shown(BTreeMap<String, String>);
+pub struct ShownDigests(BTreeMap<String, String>);
 
 /// Ignores what a browser changes by itself: line ends, outer spaces, the order of ticks and unticked boxes.
 fn digest_values<'v>(values: impl Iterator<Item = &'v str>) -> Option<String> {
@@ -37,7 +37,7 @@ fn digest_content(content: &impl Debug) -> String {
     nibbles.map(|nibble| char::from(b'a' + nibble)).collect()
 }
 
-impl Shown {
+impl ShownDigests {
     /// For a page whose forms edit different fields.
     #[must_use]
     pub fn only(mut self, names: &[&str]) -> Self {
@@ -71,11 +71,11 @@ impl Shown {
 }
 
 impl FormState {
-    pub fn read_shown(&self) -> Shown {
-        Shown(form_urlencoded::parse(self.value(SHOWN_FIELD).as_bytes()).into_owned().collect())
+    pub fn read_shown(&self) -> ShownDigests {
+        ShownDigests(form_urlencoded::parse(self.value(SHOWN_FIELD).as_bytes()).into_owned().collect())
     }
 
-    fn with_shown(self, shown: &Shown) -> Self {
+    fn with_shown(self, shown: &ShownDigests) -> Self {
         let field = form_urlencoded::Serializer::new(String::new()).extend_pairs(&shown.0).finish();
         self.with_replaced_value(SHOWN_FIELD, field)
     }
@@ -166,7 +166,7 @@ mod tests {
         FormState::from_pairs(pairs.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect())
     }
 
-    fn list_changed(shown: &Shown, current: &FormState) -> Vec<String> {
+    fn list_changed(shown: &ShownDigests, current: &FormState) -> Vec<String> {
         match shown.check(current) {
             Err(Error::Changed(fields)) => fields.into_iter().map(|(name, _)| name).collect(),
             _ => Vec::new(),
