@@ -33,8 +33,8 @@ fn crawl(works: &Works<'_>) -> Vec<(String, String)> {
         for link in testkit::html::find_links(&page.html(), "") {
             let link = link.split('#').next().unwrap().to_owned();
             let is_picture_or_setting = [".jpg", "pdf", "xlsx", "lang", "sign-"].iter().any(|part| link.contains(part));
-            // The only step that is left to take back is the one that made it fall.
-            let is_skipped = is_picture_or_setting || link.starts_with("/steps");
+            // The only step that is left to take back is the one that made it fall. The manual names no record.
+            let is_skipped = is_picture_or_setting || link.starts_with("/steps") || link.starts_with("/help");
             if !link.starts_with('/') || is_skipped || !seen.insert(link.clone()) {
                 continue;
             }

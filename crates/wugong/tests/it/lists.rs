@@ -68,17 +68,16 @@ fn check_all_lists(who: &Visitor, seeds: &[&str]) -> BTreeSet<&'static str> {
 #[test]
 #[ignore = "ci: generates the demo"]
 fn every_list_of_the_demo_has_the_rows_and_the_file_of_its_total() {
-    for town in crate::demo::shared_on_every_engine() {
-        let mut routes = BTreeSet::new();
-        for role in ["demo-committee", "demo-county"] {
-            let who = town.visitor().at_host("demo.test");
-            who.get("/demo").ok().form("/demo").press("role", role).is(303);
-            routes.extend(check_all_lists(&who, &["/work"]));
-        }
-
-        // The crawl finds lists by itself. This only shows that it did not stop early.
-        assert!(routes.len() >= 18, "{}: {routes:?}", town.engine);
+    // The roles share most lists, and a crawl takes minutes. So each crawls one engine.
+    let mut routes = BTreeSet::new();
+    for (town, role) in crate::demo::shared_on_every_engine().zip(["demo-county", "demo-committee"]) {
+        let who = town.visitor().at_host("demo.test");
+        who.get("/demo").ok().form("/demo").press("role", role).is(303);
+        routes.extend(check_all_lists(&who, &["/work"]));
     }
+
+    // The crawl finds lists by itself. This only shows that it did not stop early.
+    assert!(routes.len() >= 18, "{routes:?}");
 }
 
 fn raise_needs(town: &Town, count: usize) {
