@@ -97,9 +97,10 @@ pub fn list_waivers(tx: &mut Tx<'_>, asked: &WaiverFilter, max: u32) -> Result<V
     tx.fetch_all(
         sql!(
             StageConditionWaiver,
-            "SELECT {w}, m.number, m.title, m.phase, m.caveat, m.open_stage, p.name
+            "SELECT {w}, m.number, m.title, ms.phase, ms.caveat, ms.open_stage, p.name
              FROM waiver w
              JOIN matter m ON m.county_id = w.county_id AND m.id = w.matter_id
+             JOIN matter ms ON ms.county_id = $1 AND ms.id = COALESCE(m.merged_into, m.id)
              JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
              WHERE w.county_id = $1 AND w.id < $2 AND m.number IS NOT NULL
                  AND (p.id = $4 OR p.village_id = $4 OR p.township_id = $4 OR p.root_id = $4)

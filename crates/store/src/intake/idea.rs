@@ -74,6 +74,7 @@ pub fn link_to_option(uow: &mut UnitOfWork<'_, '_>, need: NeedId, option: Option
 pub struct NamedMatter {
     pub number: String,
     pub title: String,
+    /// For a merged matter, that of its survivor.
     pub status: civic::lifecycle::status::MatterStatus,
 }
 
@@ -128,8 +129,8 @@ pub fn list_related_ideas(tx: &mut Tx<'_>, key: Uuid) -> Result<Vec<ListedIdea>>
     tx.fetch_all(
         sql!(
             Need,
-            "SELECT {n}, m.number, m.title, m.phase, m.caveat, m.open_stage, g.number, g.title, g.phase, g.caveat, g.open_stage,
-                 b.number, b.title, b.phase, b.caveat, b.open_stage, o.title, o.withdrawn_on, t.state,
+            "SELECT {n}, m.number, m.title, ms.phase, ms.caveat, ms.open_stage, g.number, g.title, gs.phase, gs.caveat, gs.open_stage,
+                 b.number, b.title, bs.phase, bs.caveat, bs.open_stage, o.title, o.withdrawn_on, t.state,
                  (SELECT COUNT(*) FROM motion x WHERE x.county_id = $1 AND x.matter_id = o.matter_id AND x.outcome = 'passed' AND x.option_id = o.id),
                  (SELECT COUNT(x.option_id) FROM motion x WHERE x.county_id = $1 AND x.matter_id = o.matter_id AND x.outcome = 'passed'
                  AND x.topic_id = o.topic_id),
@@ -137,6 +138,9 @@ pub fn list_related_ideas(tx: &mut Tx<'_>, key: Uuid) -> Result<Vec<ListedIdea>>
              FROM need n LEFT JOIN matter m ON m.county_id = $1 AND m.id = n.matter_id LEFT JOIN idea i ON i.county_id = $1 AND i.need_id = n.id
                  LEFT JOIN matter g ON g.county_id = $1 AND g.id = i.matter_id LEFT JOIN topic_option o ON o.county_id = $1 AND o.id = i.option_id
                  LEFT JOIN topic t ON t.county_id = $1 AND t.id = o.topic_id LEFT JOIN matter b ON b.county_id = $1 AND b.id = o.matter_id
+                 LEFT JOIN matter ms ON ms.county_id = $1 AND ms.id = COALESCE(m.merged_into, m.id)
+                 LEFT JOIN matter gs ON gs.county_id = $1 AND gs.id = COALESCE(g.merged_into, g.id)
+                 LEFT JOIN matter bs ON bs.county_id = $1 AND bs.id = COALESCE(b.merged_into, b.id)
              WHERE n.county_id = $1 AND n.id IN (SELECT id FROM need WHERE county_id = $1 AND id = $2 AND door = 'idea'
                  UNION ALL SELECT id FROM need WHERE county_id = $1 AND resident_id = $2 AND door = 'idea'
                  UNION ALL SELECT id FROM need WHERE county_id = $1 AND matter_id = $2 AND door = 'idea'
@@ -158,8 +162,8 @@ pub fn list_published(
     tx.fetch_all(
         sql!(
             Need,
-            "SELECT {n}, m.number, m.title, m.phase, m.caveat, m.open_stage, g.number, g.title, g.phase, g.caveat, g.open_stage,
-                 b.number, b.title, b.phase, b.caveat, b.open_stage, o.title, o.withdrawn_on, t.state,
+            "SELECT {n}, m.number, m.title, ms.phase, ms.caveat, ms.open_stage, g.number, g.title, gs.phase, gs.caveat, gs.open_stage,
+                 b.number, b.title, bs.phase, bs.caveat, bs.open_stage, o.title, o.withdrawn_on, t.state,
                  (SELECT COUNT(*) FROM motion x WHERE x.county_id = $1 AND x.matter_id = o.matter_id AND x.outcome = 'passed' AND x.option_id = o.id),
                  (SELECT COUNT(x.option_id) FROM motion x WHERE x.county_id = $1 AND x.matter_id = o.matter_id AND x.outcome = 'passed'
                  AND x.topic_id = o.topic_id),
@@ -168,6 +172,9 @@ pub fn list_published(
                  LEFT JOIN idea i ON i.county_id = $1 AND i.need_id = n.id
                  LEFT JOIN matter g ON g.county_id = $1 AND g.id = i.matter_id LEFT JOIN topic_option o ON o.county_id = $1 AND o.id = i.option_id
                  LEFT JOIN topic t ON t.county_id = $1 AND t.id = o.topic_id LEFT JOIN matter b ON b.county_id = $1 AND b.id = o.matter_id
+                 LEFT JOIN matter ms ON ms.county_id = $1 AND ms.id = COALESCE(m.merged_into, m.id)
+                 LEFT JOIN matter gs ON gs.county_id = $1 AND gs.id = COALESCE(g.merged_into, g.id)
+                 LEFT JOIN matter bs ON bs.county_id = $1 AND bs.id = COALESCE(b.merged_into, b.id)
              WHERE n.county_id = $1 AND n.door = 'idea' AND n.matter_id < $3 AND n.desk = 'village' AND m.number IS NOT NULL
                  AND $2 IN (p.id, p.village_id, p.township_id, p.root_id)
              ORDER BY n.matter_id DESC LIMIT $4"

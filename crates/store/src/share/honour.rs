@@ -48,8 +48,9 @@ pub fn list_by_resident(tx: &mut Tx<'_>, who: ResidentId) -> Result<Vec<ListedHo
     tx.fetch_all(
         sql!(
             Honour,
-            "SELECT {h}, m.number, m.title, m.phase, m.caveat, m.open_stage
+            "SELECT {h}, m.number, m.title, ms.phase, ms.caveat, ms.open_stage
              FROM honour h JOIN matter m ON m.county_id = h.county_id AND m.id = h.matter_id
+             JOIN matter ms ON ms.county_id = $1 AND ms.id = COALESCE(m.merged_into, m.id)
              WHERE h.county_id = $1 AND h.resident_id = $2 AND h.state <> 'ended' ORDER BY h.id DESC LIMIT 200"
         ),
         args![who],
@@ -89,9 +90,10 @@ pub fn list_for_honour_board(
     tx.fetch_all(
         sql!(
             Honour,
-            "SELECT {h}, m.number, m.title, m.phase, m.caveat, m.open_stage FROM honour h
+            "SELECT {h}, m.number, m.title, ms.phase, ms.caveat, ms.open_stage FROM honour h
              JOIN place p ON p.county_id = h.county_id AND p.id = h.place_id
              JOIN matter m ON m.county_id = h.county_id AND m.id = h.matter_id
+             JOIN matter ms ON ms.county_id = $1 AND ms.id = COALESCE(m.merged_into, m.id)
              WHERE h.county_id = $1 AND h.state = 'shown' AND h.id < $2 AND m.number IS NOT NULL AND m.title IS NOT NULL
                  AND (p.id = $3 OR p.village_id = $3 OR p.township_id = $3 OR p.root_id = $3)
              ORDER BY h.id DESC LIMIT $4"

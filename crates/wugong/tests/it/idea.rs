@@ -130,3 +130,20 @@ fn public_matters_are_counted_by_subject_from_five_on() {
         committee(town).get("/heard").open("/heard?by").says("路灯：5件").hides("排水沟");
     });
 }
+
+#[test]
+fn a_merged_idea_has_its_survivors_status_in_the_pool() {
+    on_both(|town| {
+        let clerk = committee(town);
+        let [survivor, merged] = ["办图书角", "办阅览室"].map(|words| give(town, &door(&town.visitor()), words));
+        crate::need_work::take_up(&clerk, &survivor, "办图书角", "办图书角").is(303);
+        crate::need_work::sort(&clerk, &merged, "办阅览室").is(303);
+
+        let number = town.read(move |tx| tx.get(survivor.matter)).number.unwrap().to_string();
+        page_of(&clerk, &merged).ok().form_ending("/merge").set("number", &number).send().is(303);
+
+        let ending = clerk.get(&format!("/m/{number}/end")).ok().form_ending("/end");
+        ending.set("reason", "没有空屋").send().is(303);
+        town.visitor().get(POOL).ok().says("办阅览室").omits("status-in_progress");
+    });
+}
