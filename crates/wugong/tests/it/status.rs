@@ -101,7 +101,8 @@ fn a_job_takes_over_a_dated_yes_and_one_stop_ends_both() {
             "办理中（共建）",
         );
         town.visitor().get(MATTER).says("完成时限：4月20日");
-        clerk.get("/work").ok().says("办理中（共建）");
+        let desk = clerk.get("/work").ok().says("办理中（共建）");
+        assert_eq!(desk.text().matches("办理中（共建）").count(), 1, "one work has one row");
 
         open_report(town, &clerk).form_ending("/give-up").set("reason", "沟要随路一起改").send().is(303);
         expect_everywhere(town, &clerk, &need, "已终止", "stopped");
