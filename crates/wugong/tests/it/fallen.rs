@@ -7,7 +7,7 @@ use civic::decide::promise::{Promise, PromiseState};
 use civic::record::AuditVerb;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// More addresses of one route show nothing new.
+/// More addresses of one route with the same names in their query show nothing new.
 const PAGES_PER_ROUTE: usize = 3;
 
 /// No other text of the story holds it.
@@ -39,8 +39,9 @@ fn crawl(works: &Works<'_>) -> Vec<(String, String)> {
                 continue;
             }
 
-            let route: Vec<&str> =
-                link.split(['/', '?', '=', '&']).filter(|step| !step.contains(|c: char| c.is_ascii_digit())).collect();
+            let (path, query) = link.split_once('?').unwrap_or((&link, ""));
+            let steps = path.split('/').filter(|step| !step.contains(|c: char| c.is_ascii_digit()));
+            let route: Vec<&str> = steps.chain(query.split('&').filter_map(|pair| pair.split('=').next())).collect();
             let count = visits.entry(route.join("/")).or_default();
             *count += 1;
             queue.extend((*count <= PAGES_PER_ROUTE).then_some(link));
