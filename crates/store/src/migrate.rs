@@ -190,6 +190,7 @@ const MIGRATIONS: &[(i64, &str, MigrationSql)] = list! {
     494 "0494_motion_affair"
     495 "0495_restore_and_carrier"
     496 "0496_status"
+    497 "0497_corrections"
 };
 
 /// The result of all migrations. PostgreSQL has the same tables, columns and keys.

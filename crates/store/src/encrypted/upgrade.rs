@@ -41,6 +41,7 @@ const PRIVATE_COLUMNS: &[PrivateColumn] = &private_columns! {
     "question" "id" "phone" Row;
     "inspection" "id" "code" Table;
     "removal" "id" "code" Table;
+    "promise_doubt" "id" "code" Table;
     "follow_up" "id" "phone" Row;
     "account" "id" "phone" Table;
     "duty_phone" "id" "phone" Table;
