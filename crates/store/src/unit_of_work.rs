@@ -36,6 +36,8 @@ pub struct UnitOfWork<'t, 'c> {
     pub(crate) stale_stages: BTreeSet<MatterId>,
     /// Matters that an entry names. Their statuses follow after the stages.
     pub(crate) stale_statuses: BTreeSet<MatterId>,
+    /// Matters whose work this unit of work has ended or reopened. The caller does the same to their needs.
+    pub turned_works: Vec<MatterId>,
 }
 
 impl<'t, 'c> UnitOfWork<'t, 'c> {
@@ -52,6 +54,7 @@ impl<'t, 'c> UnitOfWork<'t, 'c> {
             unused_ids: BTreeSet::new(),
             stale_stages: BTreeSet::new(),
             stale_statuses: BTreeSet::new(),
+            turned_works: Vec::new(),
         }
     }
 

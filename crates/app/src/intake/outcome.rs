@@ -1,6 +1,8 @@
 //! Saves what became of a need: its triage, its answer and its promise, in one step.
 
-use crate::intake::need::{allocate_public_number, check_handler_is_not_named, find_danger_words, refusals_to_error};
+use crate::intake::need::{
+    allocate_public_number, check_handler_is_not_named, find_danger_words, is_account_named, refusals_to_error,
+};
 use crate::intake::proposal::check_triage_keeps_proposal;
 use crate::intake::referral::answer::answer_need_and_notify;
 use crate::intake::referral::commitment::{Commitment, promise_what_was_adopted};
@@ -8,11 +10,12 @@ use crate::{App, Error, Lang, OrRefuse, Result};
 use civic::decide::promise::PromiseRefusal;
 use civic::id::{NeedId, PlaceId};
 use civic::intake::need::{
-    AnswerForm, Need, NeedEntryPoint, NeedOutcome, NeedRefusal, NeedState, PriorityReason, REPLY_CHARS_MAX,
-    TriageDecision, TriageForm, triage_need,
+    AdoptionDecision, AnswerForm, Need, NeedEntryPoint, NeedOutcome, NeedRefusal, NeedState, PriorityReason,
+    REPLY_CHARS_MAX, TriageDecision, TriageForm, triage_need,
 };
 use civic::intake::referral::{HandlingParty, TicketId};
 use civic::lifecycle::matter::{Category, Matter};
+use civic::lifecycle::status::Phase;
 use civic::record::AuditVerb;
 use civic::refusal::TextFieldError;
 use civic::text;
@@ -73,6 +76,62 @@ pub fn repeat_answer(uow: &mut UnitOfWork<'_, '_>, app: &App, id: NeedId, into: 
         reason: earlier.reason.as_deref().unwrap_or_default(),
     };
     answer_need_and_notify(uow, app, HandlingParty::COMMITTEE, id, &answer).map(|_| true)
+}
+
+/// Takes back the answers that only said that the work had ended.
+fn reopen_needs(uow: &mut UnitOfWork<'_, '_>, app: &App, id: civic::id::MatterId) -> Result<()> {
+    let endings = ["need-work-completed", "need-work-stopped"].map(|key| app.locale(Lang::Zh).t(key));
+    let mut needs = store::intake::need::list_by_matter(uow.tx, id)?;
+    needs.retain(|need| need.reply.as_ref().is_some_and(|reply| endings.contains(reply)));
+    if needs.is_empty() {
+        return Ok(());
+    }
+
+    let living = uow.get(id)?;
+    for need in needs {
+        // Unlike a typed yes, this answer has made no promise that would hold it.
+        uow.follow(&need, |need| Need { adoption: None, ..need.clone() }.undo_answer(&living).ok())?;
+    }
+
+    let needs = store::intake::need::list_by_matter(uow.tx, id)?;
+    uow.follow_matter(id, |matter| matter.undo_answer(&needs))?;
+    Ok(uow.derive_stages()?)
+}
+
+/// Answers the needs that still wait when their work has ended, so that their raisers hear of it. They wait again if staff reopen it.
+///
+/// A danger, a need that another office holds and one that names the writer keep their task.
+pub fn let_needs_follow_works(uow: &mut UnitOfWork<'_, '_>, app: &App) -> Result<()> {
+    let Some(account) = uow.actor.account.filter(|_| uow.actor.role.is_some()) else { return Ok(()) };
+
+    'works: for id in std::mem::take(&mut uow.turned_works) {
+        if uow.get(id)?.status.phase.is_open() {
+            reopen_needs(uow, app, id)?;
+            continue;
+        }
+
+        let mut waiting = store::intake::need::list_by_matter(uow.tx, id)?;
+        waiting.retain(Need::is_open);
+        let Some(first) = waiting.first() else { continue };
+
+        for need in &waiting {
+            let ticket = store::intake::referral::load_ticket(uow.tx, TicketId::Need(need.id))?;
+            let is_ordinary = need.is_public() && need.door == NeedEntryPoint::Need && ticket.organisation().is_none();
+            if !is_ordinary || is_account_named(uow.tx, account, need, uow.today)? {
+                continue 'works;
+            }
+        }
+
+        let zh = app.locale(Lang::Zh);
+        let (reply, adoption, reason) = match uow.get(id)?.status.phase {
+            Phase::Completed => (zh.t("need-work-completed"), AdoptionDecision::Adopted, String::new()),
+            _ => (zh.t("need-work-stopped"), AdoptionDecision::NotAdopted, zh.t("need-work-stopped-reason")),
+        };
+        let answer = AnswerForm { reply: &reply, adoption: Some(adoption), reason: &reason };
+        answer_need_and_notify(uow, app, HandlingParty::COMMITTEE, first.id, &answer)?;
+        uow.derive_stages()?;
+    }
+    Ok(())
 }
 
 /// Triages a need that is not public yet, and returns it. One that was answered in private begins anew.
@@ -148,7 +207,8 @@ pub fn decide_need(uow: &mut UnitOfWork<'_, '_>, app: &App, id: NeedId, form: &O
 
     let living = store::lifecycle::matter::get_following_merge(uow.tx, need.matter)?;
     let choose = |is_own_affair| need.choose_sorting(&living, form.outcome, is_own_affair);
-    if form.outcome == NeedOutcome::Refused && form.is_own_affair.is_none() && choose(true).is_ok() {
+    let is_unanswered = form.outcome == NeedOutcome::Refused && form.is_own_affair.is_none();
+    if is_unanswered && choose(true).is_ok() && super::proposal::find_live_proposal(uow.tx, &need)?.is_none() {
         return Err(Error::invalid("needs-own-affair-missing", Some("own_affair")));
     }
 

@@ -7,7 +7,7 @@ use crate::id::{MatterId, PlaceId, ProgrammeId};
 use crate::intake::need::{AdoptionDecision, Need, NeedState};
 use crate::lifecycle::code::PublicNumber;
 use crate::lifecycle::picture::Picture;
-use crate::lifecycle::status::{MatterStatus, Phase};
+use crate::lifecycle::status::{Caveat, MatterStatus, Phase};
 use crate::point::GeoPoint;
 use crate::public::{Public, SearchListing, SearchListingKind, SearchResultHeading};
 use crate::record::public_parts::PublicPartKind;
@@ -147,6 +147,8 @@ refusals! {
         TooLate { at: DecisionStageState } => Conflict("refusal-matter-too-late").values(at),
         /// The matter was refused, given up or done.
         Ended => Conflict("refusal-matter-ended"),
+        /// Under the title of work that has ended, a resident's no would read as one to that work.
+        Disputed => Conflict("refusal-matter-disputed"),
         /// Its discussion cannot end, because an answer, a meeting or work is still owed, or it has ended already.
         NotOnlyDiscussed => Conflict("refusal-matter-not-only-discussed"),
         /// Some needs are still unanswered.
@@ -387,6 +389,9 @@ pub fn merge_matters(from: &Matter, into: &Matter, under: &[Matter]) -> Result<M
     into.check_step(MatterStep::Absorb)?;
     if from.is_public() && !into.is_public() {
         return Err(MatterRefusal::SurvivorNotPublic);
+    }
+    if from.status.caveat == Some(Caveat::ResidentsNo) && !into.status.phase.is_open() {
+        return Err(MatterRefusal::Disputed);
     }
     let points = |matter: &Matter| Matter { merged_into: Some(into.id), ..matter.clone() };
     Ok(MergeOutcome { merged: points(from), moved: under.iter().map(points).collect(), survivor: into.clone() })

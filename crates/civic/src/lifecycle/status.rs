@@ -234,7 +234,7 @@ impl StatusFacts {
             || self.promises.iter().filter(|promise| promise.source.kind() == PromiseSourceKind::Resolution);
         let have_all_fallen =
             resolutions().next().is_some() && resolutions().all(|promise| promise.state == PromiseState::Void);
-        let has_no = |promise: &Promise| promise.state != PromiseState::Void && promise.has_standing_no();
+        let has_no = |promise: &Promise| promise.state != PromiseState::Void && promise.is_disputed();
 
         let causes = [
             (Caveat::ResolutionVoid, matter.ground.is_overturned() || (have_all_fallen && phase.is_open())),

@@ -158,6 +158,19 @@ pub fn get_following_merge(tx: &mut Tx<'_>, id: MatterId) -> Result<Matter> {
     if own.merged_into.is_some() { tx.get(own.merge_target_or_own_id()) } else { Ok(own) }
 }
 
+/// Puts each merged matter's survivor in its place, once.
+pub fn follow_merges(tx: &mut Tx<'_>, matters: Vec<Matter>) -> Result<Vec<Matter>> {
+    let mut living: Vec<Matter> = Vec::new();
+
+    for matter in matters {
+        let matter = matter.merged_into.map_or(Ok(matter), |survivor| tx.get(survivor))?;
+        if living.iter().all(|earlier| earlier.id != matter.id) {
+            living.push(matter);
+        }
+    }
+    Ok(living)
+}
+
 pub fn get_by_number(tx: &mut Tx<'_>, number: &PublicNumber) -> Result<Matter> {
     tx.fetch_one(sql!(Matter, "SELECT {} FROM matter WHERE county_id = $1 AND number = $2"), args![number.to_string()])
 }

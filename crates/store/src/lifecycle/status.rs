@@ -147,12 +147,20 @@ fn derive_columns(tx: &mut Tx<'_>, matter: &Matter) -> Result<DerivedColumns> {
     Ok(DerivedColumns { status, outcome: Some(ending.outcome), ended_on: Some(ending.on), cost, is_confirmed })
 }
 
-/// Returns the matter that this one was merged into.
-pub(super) fn store_columns(tx: &mut Tx<'_>, id: MatterId) -> Result<Option<MatterId>> {
-    let Some(StoredMatter { matter, columns }) = find_stored(tx, id)? else { return Ok(None) };
+/// What is left to do after a matter's columns were stored.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Sequel {
+    /// The matter that this one was merged into.
+    survivor: Option<MatterId>,
+    /// Whether its work has just ended, or begun again.
+    has_turned: bool,
+}
+
+pub(super) fn store_columns(tx: &mut Tx<'_>, id: MatterId) -> Result<Sequel> {
+    let Some(StoredMatter { matter, columns }) = find_stored(tx, id)? else { return Ok(Sequel::default()) };
     let derived = derive_columns(tx, &matter)?;
     if derived == columns {
-        return Ok(matter.merged_into);
+        return Ok(Sequel { survivor: matter.merged_into, has_turned: false });
     }
 
     let DerivedColumns { status, outcome, ended_on, cost, is_confirmed } = derived;
@@ -178,14 +186,18 @@ pub(super) fn store_columns(tx: &mut Tx<'_>, id: MatterId) -> Result<Option<Matt
     if status.phase != matter.status.phase && after.is_public() {
         wait::replace_pending_tasks(tx, &after)?;
     }
-    Ok(matter.merged_into)
+
+    let has_work_ended = matter.status.phase.is_open() && !status.phase.is_open() && outcome.is_some();
+    let is_reopened = !matter.status.phase.is_open() && status.phase.is_open();
+    Ok(Sequel { survivor: matter.merged_into, has_turned: has_work_ended || is_reopened })
 }
 
 impl UnitOfWork<'_, '_> {
     pub(crate) fn derive_statuses(&mut self) -> Result<()> {
         while let Some(id) = self.stale_statuses.pop_first() {
-            let survivor = store_columns(self.tx, id)?;
-            self.stale_statuses.extend(survivor);
+            let sequel = store_columns(self.tx, id)?;
+            self.stale_statuses.extend(sequel.survivor);
+            self.turned_works.extend(sequel.has_turned.then_some(id));
         }
         Ok(())
     }

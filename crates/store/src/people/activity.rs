@@ -88,11 +88,10 @@ pub fn list_by_organisation(
     tx.fetch_all(
         sql!(
             Activity,
-            "SELECT {a}, p.name, COALESCE(v.title, m.title), COALESCE(v.number, m.number),
-                 COALESCE(v.phase, m.phase), COALESCE(v.caveat, m.caveat), COALESCE(v.open_stage, m.open_stage)
+            "SELECT {a}, p.name, v.title, v.number, v.phase, v.caveat, v.open_stage
              FROM activity a JOIN place p ON p.county_id = a.county_id AND p.id = a.place_id
                  LEFT JOIN matter m ON m.county_id = a.county_id AND m.id = a.matter_id
-                 LEFT JOIN matter v ON v.county_id = m.county_id AND v.id = m.merged_into
+                 LEFT JOIN matter v ON v.county_id = m.county_id AND v.id = COALESCE(m.merged_into, m.id)
              WHERE a.county_id = $1 AND a.organisation_id = $2 AND (a.held_on, a.id) < ($3, $4)
              ORDER BY a.held_on DESC, a.id DESC LIMIT $5"
         ),

@@ -42,13 +42,12 @@ macro_rules! listed {
                     WHEN w.kind = 'point_settle' THEN (SELECT p.taken_by FROM point p WHERE p.county_id = $1 AND p.id = w.noun_id)
                     WHEN w.kind IN ('matter_build', 'project_begin', 'project_finish', 'milestone_reach') THEN (SELECT p.who_acts FROM promise p
                         WHERE p.county_id = $1 AND p.matter_id = w.matter_id AND p.source = 'resolution' AND p.ended_on IS NULL ORDER BY p.id DESC LIMIT 1) END,
-                COALESCE(v.number, m.number), COALESCE(v.title, m.title), COALESCE(v.ground, m.ground), COALESCE(v.is_small, m.is_small, FALSE),
-                COALESCE(v.phase, m.phase), COALESCE(v.caveat, m.caveat), COALESCE(v.open_stage, m.open_stage),
+                v.number, v.title, v.ground, COALESCE(v.is_small, FALSE), v.phase, v.caveat, v.open_stage,
                 l.name, l.code, l.id, l.village_id, l.township_id, l.root_id, ",
             $more, " FROM (", $rows, ") w
                 LEFT JOIN place l ON l.county_id = $1 AND l.id = w.origin_id
                 LEFT JOIN matter m ON m.county_id = $1 AND m.id = w.matter_id
-                LEFT JOIN matter v ON v.county_id = $1 AND v.id = m.merged_into ",
+                LEFT JOIN matter v ON v.county_id = $1 AND v.id = COALESCE(m.merged_into, m.id) ",
             $end
         )
     };
@@ -98,7 +97,7 @@ pub(super) const HOME_PAGE_TASKS_SQL: &str = concat!(
                     AND ($3 IN (w.place_id, w.village_id) OR w.place_id = w.village_id) AND (w.due_on >= $2 OR", staffed!(), ")
                 ORDER BY w.due_on, w.kind, w.noun_id LIMIT 30) duties"
         ),
-        "WHERE (w.audience <> 'public' OR w.matter_id IS NULL OR COALESCE(v.number, m.number) IS NOT NULL)
+        "WHERE (w.audience <> 'public' OR w.matter_id IS NULL OR v.number IS NOT NULL)
             AND (w.kind NOT IN ('survey_answer', 'questionnaire_answer') OR NOT EXISTS (SELECT 1 FROM reader r CROSS JOIN survey_household x
                 WHERE x.county_id = $1 AND x.household_id = r.id AND x.survey_id = w.noun_id AND NOT x.asked))
          ORDER BY w.due_on, w.kind, w.noun_id"

@@ -16,7 +16,7 @@ use civic::record::EntityKind;
 use civic::revision::RevisablePageKind;
 use civic::time::Day;
 use civic::token::StrEnum;
-use web::parts::matter_link::link_matter;
+use web::parts::matter_link::link_living_matters;
 use web::parts::revision::{self};
 use web::pattern::{Link, Record, RecordSubject};
 use web::{FormState, Page, PageLayout, RequestContext};
@@ -114,8 +114,6 @@ fn build_record(loaded: &InformalMeetingData, w: &Locale, today: Day, keeps: boo
     let is_overdue = keeps && !is_held && !loaded.is_upcoming(today);
     record.offer_page(is_overdue, format!("{here}/notice"), "talk-notice");
     record.offer_page(is_overdue, format!("{here}/loud"), "announcement-loud");
-
-    record.related.extend(loaded.matters.iter().filter_map(|matter| link_matter(matter, w)));
     record
 }
 
@@ -148,8 +146,9 @@ pub(super) async fn show_informal_meeting(
     let knocks = keeps && to_come && talk.state == MeetingState::Convened;
 
     let mut record = build_record(&loaded, &w, today, keeps);
+    record.related = link_living_matters(&ctx, &loaded.matters).await?;
     record.corrections = revision::build_history_link(&ctx, RevisablePageKind::Talk, id, &loaded.path, revised)
-        .filter(|_| !loaded.points.is_empty());
+        .filter(|_| revised || !loaded.points.is_empty());
     record
         .load_next_step_and_history(&ctx, RecordSubject { noun: EntityKind::Meeting, id: id.uuid(), matter: None })
         .await?;

@@ -55,7 +55,7 @@ impl<'t> Walk<'t> {
         walk.shut("manage", "“共建”已经开始");
         walk.keep_promise();
         assert_eq!(walk.matter().stages.build, StageState::Done);
-        assert!(walk.page("").html().contains("id=\"build\""), "the kept promise stands under its stage");
+        assert!(walk.page("?all=1").html().contains("id=\"build\""), "the kept promise stands under its stage");
         walk
     }
 
@@ -276,8 +276,8 @@ fn a_rule_is_tried_for_thirty_days_and_shared_without_a_waiver() {
 fn an_allocation_answers_everybody_and_is_shared_without_a_waiver() {
     on_both(|town| {
         let walk = Walk::managed(town, "allocation");
-        walk.shut("evaluate", "大家提的事和异议都答复了");
-        walk.answer_need();
+        // The end of the work has answered its need.
+        walk.may_open("evaluate");
         walk.surveyed();
         walk.shared(StageState::Done);
     });

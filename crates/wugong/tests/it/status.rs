@@ -338,3 +338,41 @@ fn a_cancelled_work_order_reopens_its_fault() {
         clerk.get("/work?tab=all").ok().shows("work-kind-fault_mend").omits("work-order-answer");
     });
 }
+
+#[test]
+fn a_need_that_was_never_answered_ends_with_its_work() {
+    on_both(|town| {
+        let (clerk, need) = (town.staff(StaffRole::Committee, town.village), raise(town, "塘边的沟堵了"));
+        crate::need_work::sort(&clerk, &need, "塘边的沟堵了").is(303);
+        arrange(&clerk, "清沟", "2026-04-30").send().is(303);
+        open_report(town, &clerk).form_ending("/done").set("note", "清过了").send().is(303);
+
+        expect_everywhere(town, &clerk, &need, "已办结", "completed");
+        slip(town, &need).shows("need-work-completed");
+        assert_eq!(crate::wind_up::list_tasks(&clerk, "need_answer").len(), 0);
+    });
+}
+
+#[test]
+fn a_disputed_work_is_not_merged_into_a_completed_one() {
+    on_both(|town| {
+        let clerk = town.staff(StaffRole::Committee, town.village);
+        let (first, second) = (raise(town, "塘边的沟堵了"), raise(town, "沟里的水不走"));
+        for (need, title) in [(&first, "塘边的沟堵了"), (&second, "沟里的水不走")] {
+            promise(&clerk, need, title, "2026-04-20");
+            let id = need.matter;
+            let promise = town.read(move |tx| store::decide::promise::list_by_matter(tx, id)).remove(0);
+            clerk
+                .get(&format!("/promises/{}/done", promise.id))
+                .form_ending("/done")
+                .set("note", "清过了")
+                .send()
+                .is(303);
+        }
+
+        let question = slip(town, &second).forms().into_iter().find(|form| form.values("is").contains(&"not"));
+        question.unwrap().press("is", "not").is(303);
+        let merge = page_of(&clerk, &second).ok().form_ending("/merge").set("number", "ZX-2026-001");
+        merge.send().shows("refusal-matter-disputed");
+    });
+}

@@ -26,7 +26,11 @@ pub fn describe_progress(tx: &mut Tx<'_>, app: &App, matter: &Matter, today: Day
     let revisions =
         store::revision::list_by_page(tx, RevisablePageKind::Matter, matter.id.uuid(), None, REVISIONS_READ_MAX)?;
     let corrected = revisions.iter().filter(|one| one.has_changed_something()).find_map(|one| {
-        let what = if one.is_about_step() { w.t("step-taken-back") } else { w.enum_label(one.mistake()?) };
+        let what = match one.typed_value() {
+            Some(value) => w.enum_label(value),
+            None if one.is_about_step() => w.t("step-taken-back"),
+            None => w.enum_label(one.mistake()?),
+        };
         Some(w.t2("follow-corrected", "day", w.format_day(&one.on, &one.on), "what", what))
     });
 

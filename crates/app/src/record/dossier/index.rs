@@ -7,12 +7,14 @@ use crate::stylesheet::stylesheet_css;
 use crate::{App, Locale, Result};
 use askama::Template;
 use civic::hex::encode_hex;
+use civic::id::FacilityId;
 use civic::people::place::format_full_place_name;
 use civic::record::EntityKind;
 use civic::record::dossier::AttachmentKind;
 use civic::rules::{RuleRef, Rules};
 use civic::time::{CountyTimeZone, Day};
 use civic::token::StrEnum;
+use store::Tx;
 use store::people::county::County;
 use store::record::dossier::DossierContents;
 use uuid::Uuid;
@@ -112,6 +114,22 @@ pub(super) fn render_index_page(
         w: w.clone(),
     };
     Ok(page.render()?)
+}
+
+/// A facility's row holds only a keeper from outside the register, and may have had another since.
+pub(super) fn name_current_keepers(
+    tx: &mut Tx<'_>,
+    collected: &mut DossierContents,
+    today: Day,
+    w: &Locale,
+) -> Result<()> {
+    for (noun, id, field, text) in &mut collected.texts {
+        if *noun == EntityKind::Facility && field == "manager" {
+            let facility = tx.get(FacilityId::from(*id))?;
+            *text = crate::manage::keeper::load_keeper_name(tx, &facility, today, w)?;
+        }
+    }
+    Ok(())
 }
 
 /// Groups consecutive texts by entity.

@@ -76,7 +76,10 @@ pub async fn build_dossier(
 ) -> Result<UnrecordedDossier> {
     let _turn = ARCHIVE_BUILD_SEMAPHORE.acquire().await.map_err(|error| Error::Internal(error.to_string()))?;
     seal_pending_audit_entries(app, county).await?;
-    let of = number.clone();
+    let now = app.now();
+    let today = App::county_time_zone(county).local_day_of(now);
+
+    let (of, words) = (number.clone(), w.clone());
     let read = app.db().read(county.id, move |tx| {
         let own = matter::get_by_number(tx, &of)?;
         let mut matters = vec![own.id];
@@ -84,13 +87,12 @@ pub async fn build_dossier(
         let named = dossier::count_entries(tx, &matters)?;
         check_can_create_dossier(&own, named).refuse()?;
         // `None` means that a new audit log entry was written and is not yet in the hash chain.
-        let collected = dossier::collect_dossier_contents(tx, &matters)?.ok_or(DossierRefusal::Moved).refuse()?;
+        let mut collected = dossier::collect_dossier_contents(tx, &matters)?.ok_or(DossierRefusal::Moved).refuse()?;
+        index::name_current_keepers(tx, &mut collected, today, &words)?;
         Ok::<_, Error>((own, matters, named, collected))
     });
     let (own, matters, named, collected) = read.await?;
     let told = load_timeline_without_auth_check(app, county, &number.to_string(), w).await?;
-    let now = app.now();
-    let today = App::county_time_zone(county).local_day_of(now);
     let (folder, files, wanted) = (app.setup().files.clone(), collected.files.clone(), papers.to_vec());
     let chosen = run_blocking(move || Ok::<_, Error>(select_files_for_archive(&folder, files, &wanted))).await?;
     let about = json!({
