@@ -63,7 +63,7 @@ pub fn public_href(wait: &ListedPendingTask) -> Option<String> {
         K::OptionAdvise => format!("/m/{}/options", wait.number.as_ref()?),
         K::PanelSit | K::PanelJoin | K::PanelList | K::PanelDraw => format!("/panels/{of}"),
         K::SurveyAnswer | K::SurveyCount | K::SurveyCheck => format!("/surveys/{of}"),
-        K::PromiseKeep | K::PromiseJudge | K::PromiseDispute => format!("/promises/{of}"),
+        K::PromiseKeep | K::PromiseJudge | K::PromiseDispute | K::PromiseDoubt => format!("/promises/{of}"),
         K::RosterTurn => format!("/rosters/{of}"),
         K::MilestoneReach | K::MilestoneCheck => format!("/projects/{of}/milestones"),
         K::WorksTranscribe => format!("/projects/{of}/works"),
@@ -121,7 +121,7 @@ pub fn task_form_href(wait: &ListedPendingTask) -> Option<String> {
         K::TextClear => format!("/clearances/{of}"),
         K::TextSend | K::TextAgree => "/mine/texts".to_owned(),
         K::PromiseKeep => format!("/promises/{of}/done"),
-        K::PromiseDispute => format!("/promises/{of}"),
+        K::PromiseDispute | K::PromiseDoubt => format!("/promises/{of}"),
         K::FollowUpAnswer => "/mine#mended".to_owned(),
         K::FollowUpCarry => format!("/follow-ups?at={}", wait.place_code),
         K::HonourAgree => "/mine/honours".to_owned(),
@@ -351,6 +351,7 @@ pub const fn find_verb_key(kind: PendingTaskKind) -> &'static str {
         | K::OperatingMend
         | K::PostConflict
         | K::PromiseDispute
+        | K::PromiseDoubt
         | K::DepartureConfirm
         | K::CorrectionAgree
         | K::SurveyCheck => "wait-go-check",

@@ -25,7 +25,7 @@ const KEY_COOKIE: &str = "slip_key";
 const NEW_SLIP_COOKIE: &str = "new_slip";
 const LOOK_UP_PATH: &str = "/look-up";
 /// A code follows it in a path, in a query, or in an address that a query holds.
-const BEFORE_CODE: &str = "(?:/|%2F)(?:s|q|reports|removal)(?:/|%2F)|slip(?:=|%3D)";
+const BEFORE_CODE: &str = "(?:/|%2F)(?:s|q|reports|removal|doubts)(?:/|%2F)|slip(?:=|%3D)";
 
 static CODE: LazyLock<Regex> =
     LazyLock::new(|| compile(&format!(r"(?<before>{BEFORE_CODE})(?<value>[0-9]{{12}})(?-u:\b)")));

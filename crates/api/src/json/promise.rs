@@ -40,7 +40,9 @@ fn promise_to_json(row: ListedPromise, today: Day) -> Promise {
         expected_on: format_day(one.expected),
         state: one.state.as_str().to_owned(),
         late: one.is_late(today),
-        disputed_on: format_day(one.disputed.filter(|_| one.has_standing_no())),
+        disputed_on: format_day(
+            one.disputed.filter(|_| one.has_standing_no()).or(one.doubted.filter(|_| one.is_doubted())),
+        ),
         ended_on: format_day(one.ended),
         photo: one.photo.map(|_| format!("/promises/{}/photo", one.id)),
         reminders: law::public_reminder_count(row.reminders),

@@ -109,6 +109,8 @@ str_enum! {
         PromiseKeep = "promise_keep",
         /// Staff call something done, against a resident's no.
         PromiseDispute = "promise_dispute",
+        /// The second party looks at work that a neighbour calls unfinished.
+        PromiseDoubt = "promise_doubt",
         /// Staff must ask the reporting resident, by phone or in person, whether the problem is fixed.
         FollowUpCarry = "follow_up_carry",
         /// A contribution awaits confirmation by a second person.
@@ -491,6 +493,7 @@ impl PendingTaskKind {
             Self::BillMend => Action::WriteBill,
             Self::BillPay | Self::BillHand => Action::KeepCash,
             Self::BillTake => Action::TakeBill,
+            Self::PromiseDoubt => Action::ConfirmWorks,
             Self::BillDoubt | Self::PromiseDispute | Self::ObjectionLate => Action::SettleDispute,
             Self::PollCheck => Action::CheckPoll,
             Self::PollCount | Self::PollLot => Action::KeepPoll,

@@ -64,7 +64,7 @@ pub fn find_stated_policy(table: &str) -> Option<TablePolicy> {
         // A resident's words count at once, whoever typed them.
         "need" | "objection" | "question" | "danger" | "idea" => OnlyOld,
         "due" | "due_head" => OnlyNew,
-        "relief" | "booking" | "sign_up" | "idea_support" | "statement" => Final,
+        "relief" | "booking" | "sign_up" | "idea_support" | "statement" | "promise_doubt" => Final,
 
         // No posting gets shorter, no deleted file returns, and no ended access or consent.
         "posting" | "file" | "responsibility" | "authorisation" | "honour" => OnlyNew,

@@ -1,6 +1,7 @@
 //! Promise pages: anyone can read a promise, the responsible staff role reports on it, the residents who raised the
 //! matter confirm or dispute it, and residents send reminders.
 
+mod doubt;
 mod list;
 mod page;
 mod remind;
@@ -10,7 +11,7 @@ mod verdict;
 use civic::people::standing::Action;
 use web::{Mark, MenuEntry, Route, Texts, WayBack};
 
-const ENDS_NEED: &str = "she reports that she did what her answer to an ordinary need promised";
+const ENDS_NEED: &str = "she reports that she did what an answer or a job promised";
 
 const PROMISE_TEXTS: Texts = Texts::public("note why reason beneficiaries result_name").in_templates("decide/promise/");
 
@@ -35,6 +36,15 @@ pub fn routes() -> Vec<Route> {
             .way_back(WayBack::Final("way-back-own"))
             .no_public_text(),
         Route::post("/promises/{id}/ruling", Action::SettleDispute, verdict::rule_on_no).no_public_text(),
+        Route::get("/promises/{id}/doubt", Action::OwnThings, MenuEntry::Promises, doubt::show_doubt_form),
+        Route::post("/promises/{id}/doubt", Action::OwnThings, doubt::submit_doubt)
+            .way_back(WayBack::Final("way-back-own"))
+            .no_public_text(),
+        Route::post("/promises/{id}/check", Action::ConfirmWorks, doubt::check_doubt)
+            .way_back(WayBack::Final("way-back-doubt"))
+            .no_public_text(),
+        Route::get("/doubts/{code}", Action::ReadPublic, MenuEntry::Promises, doubt::show_slip).marked(Mark::Slip),
+        Route::post("/doubts/{code}/lift", Action::RaiseNeed, doubt::lift_doubt).no_public_text(),
         Route::post("/s/{code}/promises/{id}", Action::RaiseNeed, verdict::submit_verdict_by_receipt_code)
             .no_public_text(),
         Route::post("/promises/{id}/hand-back", Action::ActForOrganisation, report::hand_promise_back)

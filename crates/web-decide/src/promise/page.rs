@@ -1,13 +1,15 @@
 //! The page of one promise, and its photo.
 
+use super::doubt::{find_checking_post, find_public_work, lives_at};
 use super::verdict::{find_ruling_post, find_speaker};
 use app::{Error, Result};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::decide::promise::source::PromiseSource;
-use civic::decide::promise::{Promise, PromiseStep};
+use civic::decide::promise::{Promise, PromiseStep, RESIDENT_CONFIRMATION_WINDOW_DAYS};
 use civic::id::PlaceId;
+use civic::lifecycle::matter::Matter;
 use civic::people::place::find_village;
 use civic::record::EntityKind;
 use civic::revision::RevisablePageKind;
@@ -44,6 +46,8 @@ struct PromisePage {
     promise: PromiseView,
     /// The form with which the level above rules on a contested no.
     ruling: Option<FormState>,
+    /// The form with which the second party answers a neighbour's no.
+    check: Option<FormState>,
     /// The promise's full text, if it is too long for the heading.
     whole: Option<String>,
 }
@@ -60,13 +64,39 @@ async fn lead_to_private_number(ctx: &RequestContext, id: &str, error: app::Erro
     Ok(web::redirect_see_other(&format!("/m/{number}")))
 }
 
+/// Tells a resident or a visitor why she cannot say whether finished work is good, and what she can do instead.
+fn explain_missing_verdict(
+    record: &mut Record,
+    ctx: &RequestContext,
+    placed: &EntityWithPlace<Promise>,
+    work: &Matter,
+    is_raiser: bool,
+) {
+    let (promise, w) = (&placed.noun, ctx.locale());
+    let number = work.number.as_ref().map(ToString::to_string).unwrap_or_default();
+    let new_need = format!("/need?at={}&same={number}&again=1", placed.place_code());
+
+    if !ctx.principal().standings.is_empty() || ctx.acting_organisation().is_some() {
+        return;
+    }
+    if !promise.on(ctx.today).allows(PromiseStep::Judge) {
+        let reason = w.t1("promise-verdict-over", "n", RESIDENT_CONFIRMATION_WINDOW_DAYS);
+        record.withhold_step(reason, Some((new_need, "promise-broken-again")));
+    } else if ctx.signed.is_none() {
+        let sign_in = format!("/sign-in?back=/promises/{}", promise.id);
+        record.withhold_step(w.t("promise-verdict-sign-in"), Some((sign_in, "promise-verdict-sign-in-go")));
+    } else if !is_raiser {
+        record.withhold_step(w.t("promise-verdict-elsewhere"), Some((new_need, "promise-raise-instead")));
+    }
+}
+
 pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, query: FormState) -> Result<Response> {
     let placed = match load_authorised_promise(&ctx, &id).await {
         Ok(placed) => placed,
         Err(error) => return lead_to_private_number(&ctx, &id, error).await,
     };
     let (one, reader) = (placed.noun.clone(), ctx.clone());
-    let (source, about, reminders, judges, revised, reporter) = ctx
+    let (source, about, reminders, (speaker, work), revised, reporter) = ctx
         .read_transaction(move |tx| {
             let source = match one.source {
                 PromiseSource::Resolution(id) => Some(format!("/r/{id}")),
@@ -86,7 +116,7 @@ pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, qu
                 source,
                 about,
                 promise::count_reminders(tx, one.id)?,
-                find_speaker(tx, &one, &reader)?.is_some(),
+                (find_speaker(tx, &one, &reader)?, find_public_work(tx, &one)?),
                 store::revision::has_history(tx, RevisablePageKind::Promise, one.id.uuid())?,
                 store::record::author::find_last_writing_organisation(
                     tx,
@@ -133,6 +163,13 @@ pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, qu
     record.corrections =
         revision::build_history_link(&ctx, RevisablePageKind::Promise, one.id, &placed.place_path(), revised)
             .filter(|_| revised || corrects);
+    let is_raiser = speaker.as_ref().is_some_and(|speaker| !speaker.is_neighbour);
+    if let Some(work) = &work {
+        view.doubts = !is_raiser && lives_at(&ctx, work) && one.on(ctx.today).allows(PromiseStep::Judge);
+        if !view.doubts {
+            explain_missing_verdict(&mut record, &ctx, &placed, work, is_raiser);
+        }
+    }
     record
         .load_next_step_and_history(&ctx, RecordSubject { noun: EntityKind::Promise, id: one.id.uuid(), matter: None })
         .await?;
@@ -142,7 +179,8 @@ pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, qu
         saved: query.has_value("saved", "1"),
         reporter: reporter.or_else(|| is_given.then(|| w.t("promise-village-staff"))),
         whole: (one.title() != one.what).then(|| ctx.locale().format_title(&one.to_whole_title())),
-        promise: if judges { view.with_verdict_form(one, &ctx, None) } else { view },
+        promise: if speaker.is_some() { view.with_verdict_form(one, &ctx, None) } else { view },
+        check: find_checking_post(one, &ctx, &placed.place_path()).map(|_| FormState::empty(&ctx.app)),
         ruling: find_ruling_post(one, &ctx, &placed.place_path())
             .filter(|_| one.on(ctx.today).allows(PromiseStep::Rule))
             .map(|_| FormState::empty(&ctx.app)),

@@ -38,7 +38,6 @@ struct PromiseReportPage {
     postpones: bool,
     hands_back: bool,
     reports: bool,
-    obstacle: Option<String>,
     /// The task behind the promise, which needs evidence first.
     task: Option<civic::id::TaskId>,
     result: Option<JobResultFields>,
@@ -130,7 +129,7 @@ impl PromiseWithResponsibleRole {
         let gives_up = offers(PromiseStep::GiveUp, "reason") && self.made_it();
 
         Page(PromiseReportPage {
-            layout: self.placed.page_layout(ctx),
+            layout: self.placed.page_layout(ctx).barring("done", self.obstacle.as_ref().filter(|_| reports)),
             form,
             origin: format_promise_day_and_source(one, ctx),
             promise: PromiseView::new(one, ctx, &[]),
@@ -146,11 +145,6 @@ impl PromiseWithResponsibleRole {
                 .filter(|_| one.source == PromiseSource::Answer && self.role == StaffRole::Committee)
                 .and_then(|matter| Some(format!("/m/{}/job", matter.number.as_ref()?))),
             reports,
-            obstacle: self
-                .obstacle
-                .as_ref()
-                .filter(|_| reports)
-                .map(|why| ctx.locale().refusal_message(why, &ctx.today)),
             postpones,
         })
     }

@@ -26,11 +26,13 @@ pub(super) struct Speaker {
     /// A resident is recorded anonymously, and an office that set the task with its post.
     actor: Actor,
     need: Option<NeedId>,
+    /// She raised nothing that this sign-in may open. Her no is a doubt, which has its own page.
+    pub is_neighbour: bool,
 }
 
 /// Returns `None` if the user has neither set the task nor raised the matter, and is no neighbour of a small job.
 pub(super) fn find_speaker(tx: &mut Tx<'_>, one: &Promise, ctx: &RequestContext) -> Result<Option<Speaker>> {
-    let as_office = |role| Speaker { actor: ctx.audit_actor(role), need: None };
+    let as_office = |role| Speaker { actor: ctx.audit_actor(role), need: None, is_neighbour: false };
 
     if let PromiseSource::Task(task) = one.source {
         let programme = tx.get(task)?.programme;
@@ -71,7 +73,11 @@ pub(super) fn find_speaker(tx: &mut Tx<'_>, one: &Promise, ctx: &RequestContext)
         && living.is_small
         && one.is_work_of(&living, &needs)
         && age.may_have_written_row(one.id.uuid(), one.made);
-    Ok((need.is_some() || is_neighbour).then_some(Speaker { actor: Actor::ANONYMOUS_OR_SYSTEM, need }))
+    Ok((need.is_some() || is_neighbour).then_some(Speaker {
+        actor: Actor::ANONYMOUS_OR_SYSTEM,
+        need,
+        is_neighbour: need.is_none(),
+    }))
 }
 
 fn save_verdict(
@@ -102,6 +108,10 @@ pub(super) async fn submit_verdict_signed_in(
     idempotent_write(&ctx.to_anonymous(), None, &form, move |uow| {
         let one = uow.get(id)?;
         let speaker = find_speaker(uow.tx, &one, &ctx)?.ok_or(Error::Forbidden)?;
+
+        if speaker.is_neighbour && verdict == ResidentVerdictOnPromise::NotYet {
+            return Err(Error::Forbidden);
+        }
 
         uow.actor = speaker.actor;
         save_verdict(uow, &one, verdict, speaker.need, can_confirm_promise_done(&one, &ctx, None))?;

@@ -123,6 +123,9 @@ pub(super) async fn look_up_code(ctx: RequestContext, fields: FormState) -> Resu
                 Some(ReceiptKind::Removal) => {
                     return Ok(redirect_see_other(&format!("/removal/{}", code.to_digit_string())));
                 }
+                Some(ReceiptKind::Doubt) => {
+                    return Ok(redirect_see_other(&format!("/doubts/{}", code.to_digit_string())));
+                }
                 None => describe_unknown_code(&ctx).await?,
             },
             Err(CodeRefusal::Length { typed: 0 }) => w.t("field-empty"),

@@ -64,6 +64,7 @@ pub enum ReceiptKind {
     Question,
     Note,
     Removal,
+    Doubt,
 }
 
 /// Finds the kind of item that a receipt code belongs to. A miss counts against the IP address's rate limit. Lookup and
@@ -94,6 +95,9 @@ pub async fn find_receipt_kind_by_code(ctx: &RequestContext, code: ReceiptCode) 
             }
             if store::moderation::removal::find_by_receipt_code(tx, code)?.is_some() {
                 return Ok(tx.commit_unaudited(UnauditedWriteReason::Nothing, Some(ReceiptKind::Removal)));
+            }
+            if store::decide::promise::doubt::find_slip(tx, code)?.is_some() {
+                return Ok(tx.commit_unaudited(UnauditedWriteReason::Nothing, Some(ReceiptKind::Doubt)));
             }
             match inspection::get_by_code(tx, code) {
                 Ok(_) => Ok(tx.commit_unaudited(UnauditedWriteReason::Nothing, Some(ReceiptKind::Note))),

@@ -377,7 +377,7 @@ fn a_point_and_its_promise_follow_each_other() {
         town.visitor().get(&page).ok().says("碎石垫好了");
         for (at, old, new) in [(&page, "碎石垫好了", "河沙垫好了"), (&newest(town), "河沙垫好了", "砖渣垫好了")]
         {
-            crate::revision::correction(&committee(town), at, old).set("text", new).send().is(303);
+            crate::revision::edit(&committee(town), at, old, new).send().is(303);
             for copy in [&page, &newest(town)] {
                 town.visitor().get(copy).ok().says(new).hides(old);
             }

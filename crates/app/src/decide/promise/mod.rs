@@ -41,7 +41,8 @@ pub fn format_progress(one: &Promise, w: &Locale, day: impl Fn(&Day) -> String) 
         PromiseState::GivenUp | PromiseState::Void => w.enum_label(one.state),
     };
     let no = dated("promise-no-stands", one.disputed.filter(|_| one.has_standing_no() && !one.is_open()));
-    w.join_list(&[&state, &no, &dated("promise-no-lifted", one.lifted)])
+    let doubt = dated("promise-doubt-stands", one.doubted.filter(|_| one.is_doubted()));
+    w.join_list(&[&state, &no, &doubt, &dated("promise-no-lifted", one.lifted)])
 }
 
 /// The responsible body, the due day and the progress, in one line.

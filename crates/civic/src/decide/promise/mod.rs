@@ -3,6 +3,7 @@
 //!
 //! A promise shows no resident. States and limits: `docs/reference/promises.md`.
 
+mod doubt;
 pub mod joining;
 mod settle;
 pub mod source;
@@ -23,8 +24,7 @@ use uuid::Uuid;
 
 /// Maximum length of a note on a promise, in characters.
 pub const PROMISE_NOTE_CHARS_MAX: usize = 200;
-/// How many days residents have to confirm or dispute a promise after it is reported done. Only the residents who
-/// raised the matter can do so.
+/// How many days residents have to confirm or dispute a promise after it is reported done.
 pub const RESIDENT_CONFIRMATION_WINDOW_DAYS: u16 = 60;
 /// How many characters of a promise a heading or list row shows.
 const PROMISE_TITLE_CHARS_MAX: usize = 40;
@@ -89,10 +89,12 @@ pub struct Promise {
     pub ended: Option<Day>,
     /// The most recent day on which a resident disputed that the promise was done.
     pub disputed: Option<Day>,
-    /// The need whose raiser said that no, while it stands. The nil id stands for a neighbour, or for several people.
+    /// The need whose raiser said that no, while it stands. The nil id stands for several people, or for a neighbour whom a check bore out.
     pub objector: Option<NeedId>,
     /// The day on which the level above lifted the no.
     pub lifted: Option<Day>,
+    /// The day of the first neighbour's "not yet" that still stands. Unlike a raiser's no, it reopens nothing.
+    pub doubted: Option<Day>,
     /// The organisation of the register that made the promise or was given it.
     pub organisation: Option<OrganisationId>,
     pub is_private: bool,
@@ -146,6 +148,7 @@ crate::steps! {
         if matches!(promise.state, PromiseState::Confirmed | PromiseState::Void) => NotOpen { state: promise.state };
     Judge(OwnThings): if promise.confirmation_deadline().is_none_or(|last| last < today) => NotAsked;
     Rule(SettleDispute): if !promise.is_contested() => NotContested;
+    CheckDoubt(ConfirmWorks): if !promise.is_doubted() => NotContested;
     Remind(Remind): if !promise.is_late(today) => NotLate;
 }
 
@@ -335,7 +338,7 @@ impl Waits for Promise {
         };
         let duty = duty.filter(|_| self.on(self.made).allows(PromiseStep::Postpone) && !listed);
 
-        duty.into_iter().chain(self.find_ruling_task()).collect()
+        duty.into_iter().chain(self.find_ruling_task()).chain(self.find_doubt_task()).collect()
     }
 }
 
@@ -368,6 +371,9 @@ impl Auditable for Promise {
         }
         if let Some(day) = self.lifted {
             sheet.write_day("lifted", day);
+        }
+        if let Some(day) = self.doubted {
+            sheet.write_day("doubted", day);
         }
         if let Some(organisation) = self.organisation {
             sheet.write_id("organisation", organisation);

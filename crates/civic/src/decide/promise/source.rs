@@ -282,11 +282,23 @@ impl PromiseTerms {
             disputed,
             objector: None,
             lifted: None,
+            doubted: None,
             version: 1,
             organisation: None,
             is_private: false,
         })
         .filter(Promise::is_open)
+    }
+
+    /// Returns a task's promise with the corrected owner and day.
+    pub fn follow_corrected_task(&self, promise: &Promise) -> Promise {
+        Promise {
+            place: self.place,
+            role: self.role,
+            due: self.due,
+            made: promise.made.min(self.made),
+            ..promise.clone()
+        }
     }
 
     /// Returns `promise` marked done or void to match its finished source; `None` if nothing changes.
@@ -324,6 +336,7 @@ impl PromiseTerms {
             disputed: promise.disputed,
             objector: promise.objector,
             lifted: promise.lifted,
+            doubted: promise.doubted,
             organisation: promise.organisation,
             is_private: promise.is_private,
             version: promise.version,

@@ -15,7 +15,7 @@ impl Promise {
             || (self.disputed.is_some() && self.lifted.is_none() && self.state != PromiseState::Confirmed)
     }
 
-    /// `speaker` is the need through which the resident speaks. A neighbour has none, and we do not keep who she is.
+    /// `speaker` is the need through which the resident speaks. A neighbour has none, and can only confirm.
     pub fn record_verdict(
         &self,
         verdict: ResidentVerdictOnPromise,
@@ -39,7 +39,7 @@ impl Promise {
         }
     }
 
-    fn mark_undone(&self) -> Self {
+    pub(super) fn mark_undone(&self) -> Self {
         Self { state: PromiseState::Open, ended: None, ..self.clone() }
     }
 

@@ -1,5 +1,6 @@
 //! Stores promises and their reminder counts, and lists them by matter or by where they were made.
 
+pub mod doubt;
 pub mod list;
 pub mod source;
 pub(crate) mod waits;
@@ -23,7 +24,7 @@ entity_table! {
         } => PromiseSource::from_parts(source, source_id).ok_or_else(|| row.corrupt_error())?,
         matter: fixed "matter_id",
         place: mutable "place_id",
-        role: fixed "post" as token,
+        role: mutable "post" as token,
         what: mutable,
         who: mutable "who_acts",
         made: mutable "made_on",
@@ -39,6 +40,7 @@ entity_table! {
         version: fixed,
         organisation: mutable "organisation_id",
         is_private: mutable,
+        doubted: mutable "doubted_on",
     }
     // A wrong `shelf` (list section) value would hide a late promise, so such a row counts as corrupt and `verify`
     // reports it.
@@ -65,8 +67,18 @@ impl Entity for Promise {
     /// Updates the promise. Also deletes the photo that a new report replaces, because no form could reach that file
     /// afterwards.
     fn change(&self, tx: &mut Tx<'_>, _: Timestamp) -> Result<()> {
-        let dropped = tx.get(self.id)?.photo.filter(|old| self.photo != Some(*old));
+        let before = tx.get(self.id)?;
         entity::update(tx, self)?;
+
+        if before.place != self.place {
+            let (township, village) = crate::lifecycle::matter::get_township_and_village(tx, self.place)?;
+            tx.execute_one(
+                sql!("UPDATE promise SET township_id = $3, village_id = $4 WHERE county_id = $1 AND id = $2"),
+                args![self.id, township, village],
+            )?;
+        }
+
+        let dropped = before.photo.filter(|old| self.photo != Some(*old));
         dropped.map_or(Ok(()), |file| crate::files::delete(tx, file))
     }
 

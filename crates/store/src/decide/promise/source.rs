@@ -280,7 +280,14 @@ pub(crate) fn sync_promise_with_meeting(uow: &mut UnitOfWork<'_, '_>, one: &Meet
 pub(crate) fn sync_promise_with_task(uow: &mut UnitOfWork<'_, '_>, one: &Task, verb: AuditVerb) -> Result<()> {
     let owner = work_plan::name_owner(uow.tx, one.owner)?;
     let programme = uow.get(one.programme)?;
-    sync_promise_with_terms(uow, &PromiseTerms::from_task(one, &programme, &owner, uow.today), verb)
+    let terms = PromiseTerms::from_task(one, &programme, &owner, uow.today);
+
+    if verb == AuditVerb::Correct
+        && let Some(promise) = find_by_source(uow.tx, terms.source)?.filter(Promise::is_open)
+    {
+        uow.follow(&promise, |promise| Some(terms.follow_corrected_task(promise)))?;
+    }
+    sync_promise_with_terms(uow, &terms, verb)
 }
 
 pub(crate) fn sync_promise_with_programme(

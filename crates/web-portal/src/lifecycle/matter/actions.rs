@@ -4,11 +4,13 @@ use crate::lifecycle::matter::summary::find_agreement_day;
 use app::Result;
 use app::lifecycle::matter::page_data::MatterPageData;
 use civic::cash::serving::BookSubject;
+use civic::decide::promise::{Promise, PromiseStep};
 use civic::ground::Ground;
 use civic::lifecycle::matter::{DISCUSSION_STATES, MatterStep};
 use civic::people::place::PlaceKind;
 use civic::people::standing::Action;
 use civic::stage::{MatterKind, Stage, StageState};
+use civic::steps::Steps;
 use web::RequestContext;
 use web::parts::matrix_permissions::{LEAD_ROLES, MAINTENANCE_RESPONSIBILITY_ROLES, has_responsibility_role};
 
@@ -115,6 +117,13 @@ pub(super) async fn list_actions(
             .or(book.filter(|_| keeps && is_discussed).map(|it| format!("/cashbooks/{}/distributions", it.id)));
         links.splice(..0, href.map(|href| ((href, w.t("menu-entry-sharing")), true)));
     }
+    let is_judged = |promise: &&Promise| {
+        promise.is_work_of(matter, &loaded.needs) && promise.on(ctx.today).allows(PromiseStep::Judge)
+    };
+    if let Some(work) = loaded.after.promises.iter().rfind(is_judged).filter(|_| ctx.principal().standings.is_empty()) {
+        links.insert(0, ((format!("/promises/{}", work.id), w.t("promise-judge")), true));
+    }
+
     links.retain(|((href, _), _)| ctx.is_link_target_active(href));
     if does {
         links.push(((format!("/talks/call?matter={number}"), w.t("talk-call")), is_discussed));

@@ -69,6 +69,8 @@ pub struct PromiseView {
     pub verdict: Option<String>,
     /// Whether the user may confirm that the promise is done. Any resident who raised the matter may dispute it.
     pub confirms: bool,
+    /// Whether she speaks as a neighbour, whose no has a page of its own.
+    pub doubts: bool,
     /// The form's idempotency key.
     pub form: String,
 }
