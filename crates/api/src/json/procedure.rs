@@ -112,7 +112,7 @@ fn household_works_to_json(one: doorstep_law::HouseholdWorksJob, place: String) 
         opinion: one.opinion,
         before: one.before.map(|_| format!("/doorstep/{}/photo/1", one.id)),
         after: one.after.map(|_| format!("/doorstep/{}/photo/2", one.id)),
-        talk: api_url("meetings", one.talk),
+        talk: one.talk.map(|talk| api_url("meetings", talk)),
     }
 }
 

@@ -123,6 +123,6 @@ pub struct Doorstep {
     pub before: Option<String>,
     /// The address of the photo from afterwards.
     pub after: Option<String>,
-    /// The talk that agreed to it.
-    pub talk: String,
+    /// The talk that agreed to it. Null if the two committees decided it, which a county must first allow.
+    pub talk: Option<String>,
 }

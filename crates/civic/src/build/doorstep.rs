@@ -8,7 +8,7 @@ use super::procedure::limit::add_allowed_overrun;
 use super::procedure::split::SplitDetectionFields;
 use crate::cash::Month;
 use crate::cash::bill::{ApprovalPath, Bill, BillState, BillSubjectKind, NewBillContext};
-use crate::cash::cashbook::{Cashbook, SigningWay};
+use crate::cash::cashbook::{Cashbook, LegalBody, SigningWay};
 use crate::cash::movement::CashCategory;
 use crate::decide::meeting::{Meeting, MeetingState};
 use crate::id::{DoorstepId, FileId, MatterId, MeetingId, OrganisationId, PlaceId};
@@ -55,8 +55,8 @@ pub struct HouseholdWorksJob {
     pub id: DoorstepId,
     /// The place where the approving meeting was held.
     pub place: PlaceId,
-    /// The informal meeting (talk) that approved the job.
-    pub talk: MeetingId,
+    /// The informal meeting (talk) that approved the job. `None` if the two committees decided it.
+    pub talk: Option<MeetingId>,
     /// The matter, discussed at the approving meeting, that the job resolves.
     pub matter: Option<MatterId>,
     pub title: String,
@@ -116,6 +116,9 @@ refusals! {
         AboveCapTogether { sum: Fen, cap: Fen } => Invalid("refusal-job-needs-vote").field("estimate").values(sum, cap),
         /// The talk's jobs together are above the sums in its notes.
         AboveNotes { heard: Fen, sum: Fen } => Invalid("refusal-doorstep-above-notes").field("estimate").values(heard, sum),
+        AboveQuarter { left: Fen } => Invalid("refusal-doorstep-above-quarter").field("estimate").values(left),
+        /// The two committees have no say over the collective's money.
+        NoCommitteeBook => Invalid("refusal-doorstep-no-committee-book").field("estimate"),
         /// The cost exceeds the amount that the meeting approved.
         AboveYes { most: Fen } => Invalid("refusal-doorstep-above-yes").field("cost").values(most),
         /// The day is missing, or not between `from` and `until`.
@@ -193,8 +196,37 @@ pub fn create_household_works_job(
     rule: Option<&ValueWithRuleRef<ProjectCostThresholds>>,
     (id, today): (DoorstepId, Day),
 ) -> Result<HouseholdWorksJob, Vec<HouseholdWorksRefusal>> {
-    let ValueWithRuleRef { value: cap, rule } = require_cost_cap(rule).map_err(|refusal| vec![refusal])?;
+    require_cost_cap(rule).map_err(|refusal| vec![refusal])?;
     check_meeting_can_approve_job(talk, made, today).map_err(|refusal| vec![refusal])?;
+
+    open_job((talk.place, Some(talk), made), form, rule, (id, today))
+}
+
+/// Opens a job that the two committees decided. `left` is what `sum_left_for_committees` gives.
+pub fn create_committees_job(
+    (place, left): (PlaceId, Fen),
+    form: &NewHouseholdWorksForm<'_>,
+    rule: Option<&ValueWithRuleRef<ProjectCostThresholds>>,
+    stamp: (DoorstepId, Day),
+) -> Result<HouseholdWorksJob, Vec<HouseholdWorksRefusal>> {
+    let job = open_job((place, None, &[]), form, rule, stamp)?;
+    if job.estimate > left { Err(vec![HouseholdWorksRefusal::AboveQuarter { left }]) } else { Ok(job) }
+}
+
+/// What is left of a village's `total`. `jobs` are those that its two committees opened this quarter, and `bills` those
+/// of the dropped ones.
+pub fn sum_left_for_committees(total: Fen, jobs: &[HouseholdWorksJob], bills: &[Bill]) -> Fen {
+    let used = sum_amounts(jobs.iter().map(|job| job.sum_bills_if_dropped(bills).unwrap_or(job.estimate)));
+    Fen::new((total.as_i64() - used.as_i64()).max(0))
+}
+
+fn open_job(
+    (place, talk, made): (PlaceId, Option<&Meeting>, &[HouseholdWorksJob]),
+    form: &NewHouseholdWorksForm<'_>,
+    rule: Option<&ValueWithRuleRef<ProjectCostThresholds>>,
+    (id, today): (DoorstepId, Day),
+) -> Result<HouseholdWorksJob, Vec<HouseholdWorksRefusal>> {
+    let ValueWithRuleRef { value: cap, rule } = require_cost_cap(rule).map_err(|refusal| vec![refusal])?;
     let mut faults = ValidationErrors::<HouseholdWorksRefusal>::default();
     let [title, spot, doer] =
         [("title", form.title), ("spot", form.spot), ("doer", form.doer)].map(|(field, typed)| {
@@ -212,7 +244,7 @@ pub fn create_household_works_job(
     if estimate.is_some_and(|estimate| estimate > cap) {
         faults.add(HouseholdWorksRefusal::AboveCap { cap, rule: rule.clone() });
     }
-    if form.matter.is_some_and(|matter| !talk.matters.contains(&matter)) {
+    if form.matter.zip(talk).is_some_and(|(matter, talk)| !talk.matters.contains(&matter)) {
         faults.add(HouseholdWorksRefusal::OtherMatter);
     }
     let due = faults.take_value_or_add_error(require_day_between(
@@ -224,8 +256,8 @@ pub fn create_household_works_job(
     let job = (|| {
         Some(HouseholdWorksJob {
             id,
-            place: talk.place,
-            talk: talk.id,
+            place,
+            talk: talk.map(|talk| talk.id),
             matter: form.matter,
             title: title?,
             spot: spot?,
@@ -297,9 +329,10 @@ impl HouseholdWorksJob {
         self.looked_on.is_some() && matches!(self.state, HouseholdWorksState::Queried | HouseholdWorksState::Done)
     }
 
-    /// The most that the job may cost: its estimate plus 10%, but never more than the county's cap.
+    /// The most that the job may cost: its estimate plus 10%, but never more than the county's cap. The two committees
+    /// get no 10%, because their quarter's total counts estimates.
     pub fn cost_limit(&self) -> Fen {
-        add_allowed_overrun(self.estimate).min(self.cap)
+        if self.talk.is_some() { add_allowed_overrun(self.estimate).min(self.cap) } else { self.estimate }
     }
 
     /// Whether a bill can be added, given the existing `bills`. A job has one bill; a withdrawn one can be replaced.
@@ -312,7 +345,9 @@ impl HouseholdWorksJob {
             None => self.estimate > Fen::default(),
         };
 
-        is_unbilled && belongs_in_book && self.state != HouseholdWorksState::Dropped
+        let may_pay = self.talk.is_some() || book.body == LegalBody::Committee;
+
+        is_unbilled && belongs_in_book && may_pay && self.state != HouseholdWorksState::Dropped
     }
 
     /// The duty lasts as long as the bill is missing, whatever supervision says of the work.
@@ -328,7 +363,7 @@ impl HouseholdWorksJob {
         Ok(Self { cost: Some(Fen::default()), ..self.clone() })
     }
 
-    /// The approval context for the job's bill: it needs only the simplified approval, and may not exceed `cost_limit`.
+    /// The approval context for the job's bill: it may not exceed `cost_limit`, and a talk's yes shortens its way.
     pub fn bill_approval_context(&self, bills: &[Bill], book: &Cashbook, base: NewBillContext) -> NewBillContext {
         let left = Fen::new(
             self.cost_limit().as_i64() - sum_amounts(bills.iter().map(Bill::paid_or_requested_amount)).as_i64(),
@@ -339,7 +374,7 @@ impl HouseholdWorksJob {
             open,
             matter: self.matter,
             item: Some(CashCategory::Works),
-            way: ApprovalPath::Short,
+            way: if self.talk.is_some() { ApprovalPath::Short } else { ApprovalPath::Full },
             left: Some(left),
             ..base
         }
@@ -451,7 +486,7 @@ impl Auditable for HouseholdWorksJob {
     }
     fn facts(&self, sheet: &mut AuditFieldWriter<'_>) {
         sheet.write_id("place", self.place);
-        sheet.write_id("talk", self.talk);
+        sheet.write_optional_id("talk", self.talk);
         sheet.write_optional_id("matter", self.matter);
         sheet.write_text_digest("title", &self.title);
         sheet.write_text_digest("spot", &self.spot);

@@ -83,6 +83,8 @@ impl JobForm<'_> {
 #[derive(Clone, Copy, Debug)]
 pub enum Mandate {
     None,
+    /// The two committees decided it, which the county allows up to a total for each quarter.
+    Committees,
     Talk,
     /// `most` is the voted limit, if the resolution has one.
     Resolution {
@@ -92,9 +94,13 @@ pub enum Mandate {
 }
 
 impl Mandate {
-    /// Only somebody who may plan projects carries out a resolution.
+    /// Only somebody who may plan projects carries out a resolution, or speaks for the two committees.
     pub const fn check_can_be_used(self, may_plan: bool) -> Result<(), JobRefusal> {
-        if matches!(self, Self::Resolution { .. }) && !may_plan { Err(JobRefusal::CommitteeOnly) } else { Ok(()) }
+        if matches!(self, Self::Resolution { .. } | Self::Committees) && !may_plan {
+            Err(JobRefusal::CommitteeOnly)
+        } else {
+            Ok(())
+        }
     }
 }
 
@@ -160,7 +166,7 @@ pub fn choose_job_road(
     let sum = sum_amounts([estimate, related]);
     match mandate {
         _ if sum > cap => Err(JobRefusal::NeedsVote { sum, cap }),
-        Mandate::Talk => Ok(JobRoad::Doorstep),
+        Mandate::Talk | Mandate::Committees => Ok(JobRoad::Doorstep),
         _ => Err(JobRefusal::NeedsTalk),
     }
 }
@@ -301,6 +307,7 @@ mod tests {
             offers: 3,
             retention: None,
             together_days: 365,
+            committee_quarter: None,
         };
         let voted = |most, is_final| Mandate::Resolution { most: Some(fen(most)), is_final };
 

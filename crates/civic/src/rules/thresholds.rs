@@ -20,6 +20,8 @@ pub const COST_SUMMING_WINDOW_DAYS_MAX: u16 = 1_096;
 pub struct ProjectCostThresholds {
     /// Maximum cost of a small job that needs no formal meeting. `None` disables such jobs.
     pub doorstep: Option<Fen>,
+    /// What a village may spend in a quarter on small jobs that only its two committees decided. `None` allows none.
+    pub committee_quarter: Option<Fen>,
     /// From this amount, a project needs the township's approval.
     pub township: Option<Fen>,
     /// From this amount, a project needs the township's and then the county's approval.
@@ -65,6 +67,7 @@ impl ProjectCostThresholds {
 #[serde(deny_unknown_fields)]
 pub(super) struct ThresholdsToml {
     doorstep_fen: Option<i64>,
+    committee_quarter_fen: Option<i64>,
     township_fen: Option<i64>,
     county_fen: Option<i64>,
     tender_fen: Option<i64>,
@@ -101,6 +104,7 @@ impl ThresholdsToml {
         };
         let read = ProjectCostThresholds {
             doorstep: money(self.doorstep_fen)?,
+            committee_quarter: money(self.committee_quarter_fen)?,
             township: money(self.township_fen)?,
             county: money(self.county_fen)?,
             tender: money(self.tender_fen)?,

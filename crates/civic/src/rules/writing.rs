@@ -171,6 +171,7 @@ fn thresholds_to_toml(rule: &super::thresholds::ProjectCostThresholds) -> Toml {
     let fen = |money: Option<Fen>| some_toml_value(money?.as_i64());
     build_toml_table(&[
         ("doorstep_fen", fen(rule.doorstep)),
+        ("committee_quarter_fen", fen(rule.committee_quarter)),
         ("township_fen", fen(rule.township)),
         ("county_fen", fen(rule.county)),
         ("tender_fen", fen(rule.tender)),

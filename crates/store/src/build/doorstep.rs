@@ -6,14 +6,18 @@ use crate::entity::{Entity, entity_table};
 use crate::lifecycle::matter_parts::matter_sql;
 use crate::wait::LoadWaitContext;
 use crate::{Error, Result, RowWithExtraColumn, Tx, UnitOfWork, args, sql};
+use civic::build::doorstep::sum_left_for_committees;
 use civic::build::doorstep::{HouseholdWorksJob, HouseholdWorksRefusal, HouseholdWorksState};
 use civic::build::job::sum_recent_jobs;
 use civic::cash::bill::{Bill, NewBillContext};
+use civic::cash::cashbook::LegalBody;
 use civic::decide::point::DiscussionPointOutcome;
 use civic::id::{DoorstepId, MatterId, MeetingId, PlaceId};
+use civic::money::Fen;
 use civic::public::filter_public_entities;
 use civic::record::AuditVerb;
 use civic::rules::thresholds::ProjectCostThresholds;
+use civic::time::{Day, quarter_bounds};
 use uuid::Uuid;
 
 entity_table! {
@@ -29,7 +33,7 @@ entity_table! {
         cap: fixed "cap_fen",
         rule: fixed as rule,
         opened_on: fixed,
-        due: fixed "due_on",
+        due: mutable "due_on",
         state: mutable as token,
         before: mutable "before_photo_id",
         after: mutable "after_photo_id",
@@ -87,6 +91,19 @@ pub fn list_by_informal_meeting(tx: &mut Tx<'_>, talk: MeetingId) -> Result<Vec<
     )
 }
 
+/// What the two committees of a village may still spend this quarter. `total` is the county's limit.
+pub fn load_left_for_committees(tx: &mut Tx<'_>, village: PlaceId, total: Fen, today: Day) -> Result<Fen> {
+    let jobs: Vec<HouseholdWorksJob> = tx.fetch_whole(
+        sql!(
+            HouseholdWorksJob,
+            "SELECT {d} FROM place l JOIN doorstep d ON d.county_id = l.county_id AND d.place_id = l.id
+             WHERE l.county_id = $1 AND (l.id = $2 OR l.village_id = $2) AND d.meeting_id IS NULL AND d.opened_on >= $3 LIMIT 10000"
+        ),
+        args![village, quarter_bounds(today).0],
+    )?;
+    Ok(sum_left_for_committees(total, &jobs, &list_bills_of_dropped(tx, &jobs)?))
+}
+
 /// Lists the jobs of a matter and of the matters merged into it, oldest first.
 pub fn list_by_matter(tx: &mut Tx<'_>, matter: MatterId) -> Result<Vec<HouseholdWorksJob>> {
     tx.fetch_by_matter(
@@ -140,6 +157,11 @@ pub fn insert_job(
     mut job: HouseholdWorksJob,
     rule: Option<&ProjectCostThresholds>,
 ) -> Result<std::result::Result<DoorstepId, HouseholdWorksRefusal>> {
+    if job.talk.is_none() && cashbook::find_serving(uow.tx, &job)?.is_some_and(|book| book.body != LegalBody::Committee)
+    {
+        return Ok(Err(HouseholdWorksRefusal::NoCommitteeBook));
+    }
+
     if let Some((matter, rule)) = job.matter.zip(rule) {
         let living = uow.get(matter)?.merge_target_or_own_id();
         let others = list_by_matter(uow.tx, living)?;

@@ -62,7 +62,7 @@ pub async fn render_meeting_household_works(ctx: &RequestContext, talk: &Meeting
 pub struct HouseholdWorksData {
     pub job: HouseholdWorksJob,
     pub ancestors: Vec<Place>,
-    /// The date of the informal meeting that approved the job.
+    /// The date of the informal meeting that approved the job, or else the day on which it was opened.
     pub agreed_on: Day,
     /// The surviving matter after merges.
     pub matter: Option<Matter>,
@@ -82,7 +82,12 @@ pub fn load_household_works(tx: &mut Tx<'_>, id: &str) -> Result<HouseholdWorksD
     let job = tx.get(DoorstepId::parse(id).ok_or(Error::NotFound)?)?;
     Ok(HouseholdWorksData {
         ancestors: store::people::place::ancestors(tx, job.place)?,
-        agreed_on: tx.get(job.talk)?.held_on.unwrap_or(job.opened_on),
+        agreed_on: job
+            .talk
+            .map(|talk| tx.get(talk))
+            .transpose()?
+            .and_then(|talk| talk.held_on)
+            .unwrap_or(job.opened_on),
         matter: job.matter.map(|id| store::lifecycle::matter::get_following_merge(tx, id)).transpose()?,
         cashbook: store::cash::cashbook::find_serving(tx, &job)?,
         job,

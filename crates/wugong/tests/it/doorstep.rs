@@ -44,7 +44,7 @@ pub fn laid(town: &Town, talk: &str) -> String {
         let job = HouseholdWorksJob {
             id,
             place: deed.get(talk)?.place,
-            talk,
+            talk: Some(talk),
             matter: None,
             title: "补台阶".into(),
             spot: "塘边".into(),

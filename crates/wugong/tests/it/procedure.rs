@@ -239,7 +239,7 @@ fn a_large_project_waits_for_township_county_offers_and_contract() {
         let halves = ["16000", "15000"].map(|amount| crate::bill::sent(&to_stranger(amount)));
         crate::bill::sign(town, &halves[0]);
         crate::bill::step(&town.staff(StaffRole::Supervision, town.village), &halves[1], "check").send().is(303);
-        let fields = [("edition", "0"), ("csrf", &township.csrf()), ("form", &town.id::<()>().to_string())];
+        let fields = [("csrf", &*township.csrf()), ("form", &town.id::<()>().to_string())];
         township.post(&format!("{}/approve", halves[1]), &fields).is(422).says("最多还能报14,000元");
 
         let bill = crate::bill::written(town, book, &about, "宏达建筑队", "141620.01");

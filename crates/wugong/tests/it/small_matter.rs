@@ -314,10 +314,10 @@ fn the_doer_reports_and_only_a_neighbours_own_word_counts() {
             Road::verdict_form(&staff.get(&road.slip)).unwrap().forge("is", "done").send().is(403);
         }
 
-        let say = |verdict| Road::verdict_form(&road.neighbour.get(&promise)).unwrap().press("is", verdict).is(303);
-        say("done");
+        Road::verdict_form(&road.neighbour.get(&promise)).unwrap().press("is", "done").is(303);
         assert_eq!(road.stages(), [Done, Ahead, Done, Ahead]);
-        say("not");
+        crate::doubt::say_not_yet(&road.neighbour, &promise);
+        road.supervisor.get(&promise).form_ending("/check").press("is", "not").is(303);
         road.supervise(&["/look"]);
         assert_eq!(road.stages(), [Open, Ahead, Ahead, Ahead]);
         road.public(&road.slip).omits("status-completed");
@@ -525,5 +525,41 @@ fn an_acceptance_settles_what_the_report_left_open() {
 
         take_task(&road.supervisor, "-001/check").form_ending("/confirm").send().is(303);
         assert_eq!(road.count_open_promises(), 0);
+    });
+}
+
+#[test]
+fn the_two_committees_spend_only_within_the_countys_total_for_a_quarter() {
+    on_both(|town| {
+        let road = Road::begin(town, "do");
+        let arrange = |estimate: &str| {
+            let form = attach(road.job_page().form_ending("/job"), "before", 1).insist("by_committees", "1");
+            form.set("title", "塘边要修")
+                .set("doer", "村委会")
+                .set("estimate", estimate)
+                .set("due", "2026-04-30")
+                .send()
+        };
+        road.job_page().omits("job-by-committees");
+        assert_ne!(arrange("800").status, 303);
+
+        crate::procedure::adopt(town, &[("doorstep", "3000"), ("township", "50000"), ("committee", "1000")]);
+        arrange("1200").is(422).says("只剩1,000元");
+        arrange("800").is(303).follow().ok().shows("summary-committees");
+        let job = take_task(&road.clerk, "/doorstep/").shows("doorstep-by-committees");
+
+        let township = town.staff(StaffRole::Township, town.township);
+        township.get("/doorstep?at=429990101000").ok().choose("doorstep-list-committees").says("塘边要修");
+
+        road.send(attach(road.clerk.get(&job.path).form_ending("/done"), "after", 2), &[]);
+        let bill = follow(&road.clerk, &take_task(&road.clerk, "#bill"), "/bills/new").form_ending("/bills/new");
+        let bill = attach(bill, "photos", 3).set("purpose", "石料").set("payee", "石矶砂石场").set("witness", "任大山");
+        bill.clone().set("amount", "850").send().is(422);
+
+        // Supervision signs before the payment, as for any other bill.
+        let bill = bill.set("amount", "800").send().is(303).location().to_owned();
+        road.chair.get(&bill).ok().offers_no("/approve");
+        road.supervisor.get(&bill).form_ending("/check").send().is(303);
+        assert_eq!(town.verify().problems, []);
     });
 }

@@ -20,5 +20,6 @@ pub fn describe_cost_thresholds(w: &Locale, rule: &ProjectCostThresholds) -> Vec
     rungs.sort_by_key(|(sum, _)| *sum);
     let retention = rule.retention.map(|share| w.t1("thresholds-say-retention", "share", format_share(share)));
     let together = w.t1("thresholds-say-together", "n", rule.together_days);
-    rungs.into_iter().map(|(_, words)| words).chain(retention).chain([together]).collect()
+    let committee = rung(rule.committee_quarter, "thresholds-say-committee");
+    rungs.into_iter().chain(committee).map(|(_, words)| words).chain(retention).chain([together]).collect()
 }

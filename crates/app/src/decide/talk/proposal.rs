@@ -70,11 +70,12 @@ pub fn find_talk_proposal(tx: &mut Tx<'_>, matter: MatterId) -> Result<Option<Ta
 }
 
 pub fn check_job_against_notes(tx: &mut Tx<'_>, job: &HouseholdWorksJob) -> Result<()> {
-    let heard: Vec<_> = doorstep::list_agreed_notes(tx, job.talk)?
+    let Some(talk) = job.talk else { return Ok(()) };
+    let heard: Vec<_> = doorstep::list_agreed_notes(tx, talk)?
         .iter()
         .flat_map(|text| importers::cues::list_possible_sums(text))
         .collect();
-    let made = doorstep::list_by_informal_meeting(tx, job.talk)?;
+    let made = doorstep::list_by_informal_meeting(tx, talk)?;
 
     job.check_against_notes(&heard, &made, &doorstep::list_bills_of_dropped(tx, &made)?).refuse()
 }

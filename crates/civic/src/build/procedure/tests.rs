@@ -26,6 +26,7 @@ pub(crate) fn rule() -> ValueWithRuleRef<ProjectCostThresholds> {
         offers: 3,
         retention: Some(ThresholdFraction { num: 3, den: 100, strict: false }),
         together_days: 365,
+        committee_quarter: None,
     };
     ValueWithRuleRef { value, rule: RuleRef { pack: "p".into(), version: 1, id: "t".into(), digest: [1; 32] } }
 }

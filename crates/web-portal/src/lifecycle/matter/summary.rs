@@ -50,7 +50,7 @@ pub fn summarise_stages(ctx: &RequestContext, loaded: &MatterPageData) -> Vec<St
         && ctx.is_allowed(Action::WriteCase, &Vec::from_iter(loaded.ancestors.iter().map(|one| one.id)));
 
     let rows = [
-        (describe_mandate(loaded, &w, ctx.today), job.map(|one| format!("/talks/{}", one.talk))),
+        (describe_mandate(loaded, &w, ctx.today), job.and_then(|one| one.talk).map(|talk| format!("/talks/{talk}"))),
         (
             describe_work(ctx, work, project) + &doubt.unwrap_or_default(),
             project_href.or(job_href).or(promise_href.clone()),
@@ -89,6 +89,7 @@ fn describe_mandate(loaded: &MatterPageData, w: &Locale, today: Day) -> String {
         }
         (None, _) if loaded.has.resolutions => w.t("matter-now-overturned"),
         (None, Some(day)) => w.t1("summary-talked", "day", w.format_day(&day, &today)),
+        (None, None) if loaded.built.jobs.iter().any(|job| job.talk.is_none()) => w.t("summary-committees"),
         (None, None) => {
             let reply = loaded.needs.iter().filter(|need| need.is_public()).rev().find_map(|need| need.reply.as_ref());
             let was_to_be_discussed = loaded.needs.iter().any(|need| need.outcome() == Some(NeedOutcome::Discuss));
@@ -119,7 +120,7 @@ fn describe_work(ctx: &RequestContext, work: Option<&Promise>, project: Option<&
 
 fn choose_verdict_key(matter: &Matter, work: Option<&Promise>, today: Day) -> &'static str {
     match (matter.stages.evaluate, work) {
-        (_, Some(promise)) if promise.has_standing_no() => "caveat-cause-residents_no",
+        (_, Some(promise)) if promise.is_disputed() => "caveat-cause-residents_no",
         (StageState::Open, _) => "matter-next-evaluate",
         (_, Some(one)) if one.state == PromiseState::Confirmed => "summary-confirmed",
         (StageState::Done, _) => "summary-surveyed",

@@ -22,13 +22,17 @@ async fn build_head(ctx: &RequestContext, ancestors: &[Place]) -> Result<Head> {
     let path = list_place_ids(ancestors);
     let mut head = Head::new(w.t("doorstep-list-title"));
 
-    if let Ok(cap) = law::require_cost_cap(load_procurement_thresholds(ctx, &path).await?.as_ref()) {
+    let rule = load_procurement_thresholds(ctx, &path).await?;
+    if let Ok(cap) = law::require_cost_cap(rule.as_ref()) {
         let call = Link::new(build_list_address("/talks/call", ancestors).href(), w.t("doorstep-call"));
         head.lead = Some(w.t1("doorstep-way", "money", w.format_money(&cap.value)));
         // A resident calls a talk only in her village.
         let may_call =
             ctx.is_allowed(if find_village(ancestors).is_some() { Action::CallTalk } else { Action::HoldTalk }, &path);
         head.action = may_call.then_some(call);
+        let by_committees = build_list_address("/doorstep", ancestors).with("q", w.t("doorstep-by-committees"));
+        let is_allowed = rule.is_some_and(|rule| rule.value.committee_quarter.is_some());
+        head.add_more(is_allowed.then(|| Link::new(by_committees.href(), w.t("doorstep-list-committees"))), &w);
         head.add_more([Link::new(rule_href(&cap.rule), w.t("procedure-rule"))], &w);
     } else {
         let set_cap = Link::new("/overlays/thresholds", w.t("overlay-thresholds"));
@@ -38,12 +42,18 @@ async fn build_head(ctx: &RequestContext, ancestors: &[Place]) -> Result<Head> {
     Ok(head)
 }
 
+fn name_mandate(job: &HouseholdWorksJob, w: &app::Locale) -> String {
+    w.t(if job.talk.is_some() { "doorstep-by-talk" } else { "doorstep-by-committees" })
+}
+
 pub(super) async fn list_household_works(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let after = DoorstepId::parse(asked.value("after"));
-    let query = ListQuery::parse(&asked);
+    let (query, words) = (ListQuery::parse(&asked), ctx.locale());
     let (ancestors, found) = read_at_requested_place(&ctx, &asked, move |tx, own, _| {
-        let searched = |RowWithExtraColumn(job, _): &RowWithExtraColumn<HouseholdWorksJob, String>| job.title.clone();
+        let searched = |RowWithExtraColumn(job, _): &RowWithExtraColumn<HouseholdWorksJob, String>| {
+            format!("{} {}", job.title, name_mandate(job, &words))
+        };
         query.load(tx, Views::NONE, after, &searched, |tx, (), after, rows_max| {
             doorstep::list_by_place(tx, own.id, after, rows_max)
         })
@@ -71,6 +81,9 @@ pub(super) async fn list_household_works(ctx: RequestContext, asked: FormState) 
         Column::figure("column-budget").exported_as("heading-doorstep-estimate-yuan"),
         |RowWithExtraColumn(job, _)| job.estimate,
     );
+    list.add_column(Column::fact("doorstep-mandate").exported_as("doorstep-mandate"), |RowWithExtraColumn(job, _)| {
+        name_mandate(job, &w)
+    });
     list.add_column(Column::state("column-state").exported_as("list-state"), |RowWithExtraColumn(job, _)| {
         w.enum_label(job.state)
     });

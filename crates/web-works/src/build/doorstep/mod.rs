@@ -10,6 +10,8 @@ use civic::people::standing::Action;
 use civic::retirement::RetirableFeature;
 use web::{Mark, MenuEntry, Route, Texts};
 
+const REPORTS: &str = "she reports a job as done, and leaves its cost for later";
+
 pub(super) const JOB_TEXTS: Texts = Texts::public("title spot note opinion reason beneficiaries result_name")
     .signed("doer members payee witness")
     .private("amount person receipt")
@@ -27,12 +29,14 @@ pub fn routes() -> Vec<Route> {
         Route::get("/doorstep/{id}", Action::ReadPublic, MenuEntry::Works, page::show_household_works)
             .marked(Mark::AsksForDoer)
             .marked(Mark::Showcase)
-            .with_page_caching(),
+            .with_page_caching()
+            .open_on_own_phone(REPORTS),
         Route::get("/doorstep/{id}/photo/{n}", Action::ReadPublic, MenuEntry::Works, page::download_photo),
         Route::post("/doorstep/{id}/done", Action::KeepWorks, transitions::report_household_works_done)
             .texts(JOB_TEXTS)
             .marked(Mark::AsksForDoer)
-            .with_file_uploads(),
+            .with_file_uploads()
+            .open_on_own_phone(REPORTS),
         Route::post("/doorstep/{id}/look", Action::CheckAccount, transitions::inspect_household_works).texts(JOB_TEXTS),
         Route::post("/doorstep/{id}/free", Action::KeepWorks, transitions::declare_job_free).texts(JOB_TEXTS),
         Route::post("/doorstep/{id}/drop", Action::KeepWorks, transitions::abandon_household_works).texts(JOB_TEXTS),

@@ -88,7 +88,7 @@ fn build_related_links(loaded: &HouseholdWorksData, w: &Locale, today: Day) -> V
     let one = &loaded.job;
     let link = |href: String, name: String, text: String| ListItemLinkView { href, name, text };
     let talk = w.t1("doorstep-talk", "day", w.format_day(&loaded.agreed_on, &today));
-    let mut links = vec![link(format!("/talks/{}", one.talk), talk, w.t("doorstep-talk-yes"))];
+    let mut links = Vec::from_iter(one.talk.map(|id| link(format!("/talks/{id}"), talk, w.t("doorstep-talk-yes"))));
     links.extend(loaded.matter.as_ref().and_then(|matter| {
         web::parts::matter_link::link_matter(matter, w)
             .map(|named| link(named.href, named.text, w.t("doorstep-matter")))
@@ -123,7 +123,9 @@ pub(super) async fn build_household_works_page(
     let promise = ctx
         .read_transaction(move |tx| Ok(store::decide::promise::find_by_source(tx, PromiseSource::Job(Some(id)))?))
         .await?;
-    let writes_bills = ctx.is_allowed(Action::WriteBill, &path)
+    let has_password = !ctx.is_desk_only();
+    let writes_bills = has_password
+        && ctx.is_allowed(Action::WriteBill, &path)
         && loaded.cashbook.as_ref().is_some_and(|book| book.check_takes_typed_bills(today).is_ok());
     let book =
         loaded.cashbook.as_ref().filter(|book| writes_bills && one.can_add_bill(&bills, book)).map(|book| book.id);
@@ -142,7 +144,7 @@ pub(super) async fn build_household_works_page(
     let keeps = ctx.is_allowed(Action::KeepWorks, &path);
     let reports = one.allows(DoorstepStep::Report)
         && (keeps || one.organisation.is_some_and(|id| ctx.is_acting_for_organisation(id)));
-    let steps = one.list_steps(|action| ctx.is_allowed(action, &path));
+    let steps = one.list_steps(|action| has_password && ctx.is_allowed(action, &path));
     let looks = steps.contains(&DoorstepStep::Inspect);
     let target = BillChargeTarget::Subject(BillSubjectKind::Job, id.uuid());
 
@@ -154,6 +156,7 @@ pub(super) async fn build_household_works_page(
     let mut record = Record::new(&one.title, &w);
     record.set_state(state, TagKind::open_if(one.allows(DoorstepStep::Report)));
     record.head.facts = vec![w.t("noun-doorstep")];
+    record.head.facts.extend(one.talk.is_none().then(|| w.t("doorstep-by-committees")));
     let mut facts = build_works_detail_rows(one, &bills, &w, today);
     record.promote_facts(&mut facts, &["doorstep-doer", "doorstep-estimate", "doorstep-cost", "doorstep-due"]);
     record.corrections = revision::build_history_link(ctx, RevisablePageKind::Doorstep, id, &path, revised);
@@ -191,7 +194,11 @@ pub(super) async fn build_household_works_page(
             .iter()
             .map(|RowWithExtraColumn(other, place)| build_household_works_item(other, &shorten_place_name(place), &w))
             .collect(),
-        bills: web::parts::bill::build_bill_items(ctx, &path, &bills),
+        bills: web::parts::bill::build_bill_items(
+            &if has_password { ctx.clone() } else { ctx.to_anonymous() },
+            &path,
+            &bills,
+        ),
         write: book.map(|book| web::parts::bill::new_bill_url(book, target)),
         back: build_related_links(loaded, &w, today),
         reports,
@@ -201,7 +208,7 @@ pub(super) async fn build_household_works_page(
         drops: steps.contains(&DoorstepStep::Abandon),
         looks,
         owes_bill,
-        frees: owes_bill && keeps,
+        frees: owes_bill && keeps && has_password,
         others: load_other_promises(ctx, one.matter.filter(|_| reports || looks)).await?,
         here,
         form,

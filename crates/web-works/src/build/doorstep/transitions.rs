@@ -84,6 +84,12 @@ pub(super) async fn report_household_works_done(
     let entered = (loaded, role);
 
     let (agreed, typed_cost) = (entered.0.agreed_on, entered.0.cashbook.is_none());
+    if typed_cost
+        && Fen::parse_yuan(f.value("cost")).is_some_and(|cost| cost > Fen::default() || entered.0.job.estimate > cost)
+    {
+        ctx.require_password()?;
+    }
+
     let on = f.parse_optional_day("day", &ctx.locale()).flatten();
     let before = save_photos(&ctx, &mut f, "before", (0, 1)).await?.pop();
     let after = save_photos(&ctx, &mut f, "after", (0, 1)).await?.pop();

@@ -10,7 +10,8 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::build::doorstep::{
-    HouseholdWorksJob, NewHouseholdWorksForm, check_meeting_can_approve_job, create_household_works_job,
+    HouseholdWorksJob, NewHouseholdWorksForm, check_meeting_can_approve_job, create_committees_job,
+    create_household_works_job,
 };
 use civic::build::job::{Job, JobForm, JobRefusal, JobRoad, Mandate, choose_job_road, sum_recent_jobs};
 use civic::build::procedure::ProjectProcedureContext;
@@ -22,6 +23,7 @@ use civic::id::MatterId;
 use civic::lifecycle::matter::{DecisionStageState, Matter};
 use civic::lifecycle::picture::BeforeOrAfter;
 use civic::money::Fen;
+use civic::people::place::find_village;
 use civic::people::standing::Action;
 use civic::record::AuditVerb;
 use civic::rules::ValueWithRuleRef;
@@ -49,10 +51,18 @@ struct Grounds {
     talk: Option<Meeting>,
     notes: Vec<String>,
     has_voted: bool,
+    has_met: bool,
     resolution: Option<Resolution>,
     jobs: Vec<HouseholdWorksJob>,
     steps: ProjectProcedureContext,
     has_open_yes: bool,
+}
+
+impl Grounds {
+    /// Once the residents were asked, their word counts.
+    fn is_open_to_committees(&self) -> bool {
+        matches!(self.mandate, Mandate::None) && !self.has_voted && !self.has_met
+    }
 }
 
 fn find_agreeing_talk(tx: &mut Tx<'_>, matter: MatterId, today: Day) -> Result<Option<Meeting>> {
@@ -88,7 +98,8 @@ fn load_grounds(tx: &mut Tx<'_>, matter: &Matter, today: Day) -> Result<Grounds>
     let notes = talk.as_ref().map(|one| doorstep::list_agreed_notes(tx, one.id)).transpose()?.unwrap_or_default();
     let has_open_yes = progress.promises.iter().any(|promise| promise.is_open_yes(matter, &progress.needs));
 
-    Ok(Grounds { mandate, talk, notes, has_voted, resolution, jobs: progress.jobs, steps, has_open_yes })
+    let has_met = !list_meetings_that_heard(tx, matter.id)?.is_empty();
+    Ok(Grounds { mandate, talk, notes, has_voted, has_met, resolution, jobs: progress.jobs, steps, has_open_yes })
 }
 
 #[derive(Template)]
@@ -101,9 +112,9 @@ struct JobPage {
     grounds: String,
     is_voted: bool,
     has_talk: bool,
+    /// What the two committees may still spend this quarter, if their word is a ground for this job.
+    committees_left: Option<String>,
     notes: Vec<String>,
-    /// Why the suggested job cannot begin yet.
-    obstacle: Option<String>,
     calls_meetings: bool,
     asks_before: bool,
     has_open_yes: bool,
@@ -125,7 +136,22 @@ async fn build_page(
         .filter(|_| form.is_valid() && !matches!(grounds.mandate, Mandate::None));
     let obstacle = suggested.and_then(|sum| choose_job_road(sum, Fen::default(), grounds.mandate, rule.as_ref()).err());
 
+    let total = rule.and_then(|rule| rule.committee_quarter);
+    let total = total.filter(|_| grounds.is_open_to_committees() && ctx.is_allowed(Action::PlanProject, &path));
+    let left = match total.zip(find_village(&about.ancestors).map(|village| village.id)) {
+        Some((total, village)) => {
+            let today = ctx.today;
+            Some(
+                ctx.read_transaction(move |tx| Ok(doorstep::load_left_for_committees(tx, village, total, today)?))
+                    .await?,
+            )
+        }
+        None => None,
+    };
+
     Ok(Page(JobPage {
+        committees_left: left.map(|left| w.t1("job-committees-left", "left", w.format_money(&left))),
+        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter).barring("begin", &obstacle),
         grounds: match (&grounds.resolution, &grounds.talk, cap) {
             (Some(one), ..) => {
                 // A resolution outlives its works, but must not be quoted as if they went on.
@@ -142,14 +168,12 @@ async fn build_page(
         is_voted: grounds.resolution.is_some(),
         has_talk: grounds.talk.is_some(),
         notes: grounds.notes.clone(),
-        obstacle: obstacle.map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         calls_meetings: ctx.is_allowed(Action::PlanProject, &path),
         has_open_yes: grounds.has_open_yes,
         asks_before: about.matter.before.is_none(),
         sources: w.enum_select_options(&PLAIN_SOURCES),
         natures: w.enum_select_options(ConstructionType::ALL),
         number: about.number(),
-        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter),
         form,
     }))
 }
@@ -229,7 +253,11 @@ impl JobRequest {
         let job = JobForm { title, doer, estimate, due: self.due }.parse(uow.today)?;
 
         let matter = store::lifecycle::matter::get_following_merge(uow.tx, self.matter)?;
-        let grounds = load_grounds(uow.tx, &matter, uow.today)?;
+        let mut grounds = load_grounds(uow.tx, &matter, uow.today)?;
+        let is_allowed = self.rule.as_ref().is_some_and(|rule| rule.value.committee_quarter.is_some());
+        if is_allowed && grounds.is_open_to_committees() && self.typed.has_value("by_committees", "1") {
+            grounds.mandate = Mandate::Committees;
+        }
         grounds.mandate.check_can_be_used(self.may_plan).refuse()?;
 
         let rule = self.rule.as_ref().map(|rule| &rule.value);
@@ -244,7 +272,7 @@ impl JobRequest {
                 let terms = PromiseTerms::from_unpaid_job(&job, &matter, uow.today);
                 promise_unpaid_job(uow, &terms, matter.id)?;
             }
-            JobRoad::Doorstep if !self.typed.has_value("is_agreed", "1") => {
+            JobRoad::Doorstep if grounds.talk.is_some() && !self.typed.has_value("is_agreed", "1") => {
                 return Err(JobRefusal::Unconfirmed).refuse();
             }
             JobRoad::Doorstep => self.open_doorstep_job(uow, &job, &matter, &grounds)?,
@@ -291,8 +319,6 @@ impl JobRequest {
         matter: &Matter,
         grounds: &Grounds,
     ) -> Result<()> {
-        let talk = grounds.talk.as_ref().ok_or(Error::NotFound)?;
-        let made = doorstep::list_by_informal_meeting(uow.tx, talk.id)?;
         let spot = describe_spot(uow, matter)?;
 
         // The talk may have heard the matter under a number that was merged since.
@@ -305,7 +331,22 @@ impl JobRequest {
             matter: None,
             before: None,
         };
-        let opened = create_household_works_job((talk, &made), &form, self.rule.as_ref(), (uow.new_id(), uow.today))?;
+        let (rule, stamp) = (self.rule.as_ref(), (uow.new_id(), uow.today));
+        let opened = if let Some(talk) = &grounds.talk {
+            create_household_works_job(
+                (talk, &doorstep::list_by_informal_meeting(uow.tx, talk.id)?),
+                &form,
+                rule,
+                stamp,
+            )?
+        } else {
+            let ancestors = store::people::place::ancestors(uow.tx, matter.place)?;
+            let village = find_village(&ancestors).ok_or(JobRefusal::NeedsTalk).refuse()?;
+            let total = rule.and_then(|rule| rule.value.committee_quarter).unwrap_or_default();
+            let left = doorstep::load_left_for_committees(uow.tx, village.id, total, uow.today)?;
+            create_committees_job((matter.place, left), &form, rule, stamp)?
+        };
+
         let opened = HouseholdWorksJob { matter: Some(matter.id), ..opened };
         check_job_against_notes(uow.tx, &opened)?;
         doorstep::insert_job(uow, opened, self.rule.as_ref().map(|rule| &rule.value))?.refuse().map(drop)

@@ -30,6 +30,7 @@ pub(super) fn has_any_sum(form: &FormState) -> bool {
 pub(super) fn build_sections(w: &Locale) -> Vec<FormSection> {
     let input = |name: &str, key: &str| FormFieldSpec::new(name, w.t(key));
     let more = vec![
+        FormFieldSpec { hint: w.t("thresholds-committee-hint"), ..input("committee", "thresholds-committee") },
         FormFieldSpec {
             hint: w.t1("thresholds-default", "n", DEFAULT_MIN_TENDER_OFFERS),
             ..input("offers", "thresholds-offers")
@@ -51,6 +52,7 @@ pub(super) fn to_form_fields(rule: &ProjectCostThresholds) -> Vec<(String, Strin
         ("township", money(rule.township)),
         ("county", money(rule.county)),
         ("tender", money(rule.tender)),
+        ("committee", money(rule.committee_quarter)),
         ("offers", Some(rule.offers.to_string())),
         ("retention", rule.retention.map(law::format_share)),
         ("together", Some(rule.together_days.to_string())),
@@ -71,6 +73,7 @@ pub(super) fn parse_form(form: &mut FormState, w: &Locale) -> Option<EditableRul
     );
     let rule = ProjectCostThresholds {
         doorstep,
+        committee_quarter: parse_optional_field(form, "committee", w.t("thresholds-amount"), above_zero),
         township,
         county,
         tender,
@@ -81,6 +84,9 @@ pub(super) fn parse_form(form: &mut FormState, w: &Locale) -> Option<EditableRul
     };
     if let Some(name) = rule.find_misordered_threshold() {
         form.add_error(name, w.t("thresholds-disorder"));
+    }
+    if rule.committee_quarter.is_some() && doorstep.is_none() {
+        form.add_error("committee", w.t("thresholds-committee-needs-cap"));
     }
     if form.is_valid() && [doorstep, township, county, tender].iter().all(Option::is_none) {
         form.add_error("doorstep", w.t("thresholds-nothing"));
