@@ -245,7 +245,7 @@ pub struct MovementDraft {
 }
 
 impl MovementDraft {
-    const fn with_source_and_target(
+    pub(crate) const fn with_source_and_target(
         from: Option<AccountFundPair>,
         to: Option<AccountFundPair>,
         amount: Fen,

@@ -44,7 +44,9 @@ pub fn reverse_voucher(
     words: Option<String>,
 ) -> BookingResult<Vec<Movement>> {
     let (old, mut lines) = (uow.get(id)?, Vec::new());
-    for one in movement::list_by_voucher(uow.tx, old.cashbook, old.voucher)?.iter().rev() {
+    let voucher = movement::list_by_voucher(uow.tx, old.cashbook, old.voucher)?;
+    // The voucher of a refiled bill also holds the reversal of its first payment, which stays.
+    for one in voucher.iter().rev().filter(|one| one.reverses.is_none() || old.reverses.is_some()) {
         let mut mirrors: Vec<MovementDraft> =
             movement::list_active_corrections(uow.tx, one.id)?.iter().map(Movement::draft_reversal).collect();
         // Order the reversals so that money is in place before it moves on: reverse a payment out of the book before

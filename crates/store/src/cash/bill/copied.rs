@@ -27,7 +27,18 @@ pub fn draft_copied_bill(
     let stamp = (uow.new_id(), get_last_number(uow.tx, book)? + 1, uow.now, uow.today);
     let bill = Bill::draft_copy(&ground, says, stamp);
 
-    let facing = load_requirements(uow.tx, rules, &bill, uow.today)?;
+    let breach = find_breach(uow, rules, &bill, &ground)?;
+    Ok((bill, breach))
+}
+
+/// The first reason for which the committee could not approve the bill.
+pub(super) fn find_breach(
+    uow: &mut UnitOfWork<'_, '_>,
+    rules: &Rules,
+    bill: &Bill,
+    ground: &civic::cash::bill::NewBillContext,
+) -> Result<Option<BillRefusal>> {
+    let facing = load_requirements(uow.tx, rules, bill, uow.today)?;
     let lacks_resolution = facing.review.band.resolution && !facing.resolved;
     let breaches = [
         ground
@@ -40,7 +51,7 @@ pub fn draft_copied_bill(
         bill.check_spending_limits(&facing.limits, StaffRole::Committee).err(),
         lacks_resolution.then_some(BillRefusal::Resolution { sum: facing.review.together }),
     ];
-    Ok((bill, breaches.into_iter().flatten().next()))
+    Ok(breaches.into_iter().flatten().next())
 }
 
 pub struct CopiedPayment {

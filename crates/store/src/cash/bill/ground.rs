@@ -118,8 +118,11 @@ pub fn load_bill_form_choices(tx: &mut Tx<'_>, book: CashbookId, about: BillChar
             }
         }
     };
+    let is_committees_job =
+        matches!(about, BillChargeTarget::Subject(BillSubjectKind::Job, _)) && ground.way == ApprovalPath::Full;
     // Earmarked money pays only for its own project or facility.
     let pays = |earmark: FundPurpose| match (earmark.project(), earmark.facility()) {
+        _ if is_committees_job => earmark == FundPurpose::Own,
         (Some(project), _) => ground.project == Some(project),
         (_, Some(facility)) => ground.facility == Some(facility) || about == BillChargeTarget::Book,
         (None, None) if earmark == FundPurpose::Distribution => false,

@@ -5,6 +5,7 @@ mod ground;
 mod limits;
 mod lists;
 mod outside;
+mod refiling;
 mod refund;
 mod steps;
 mod subject;
@@ -25,6 +26,7 @@ pub use lists::{
 };
 pub(crate) use outside::follow_job;
 pub use outside::refer_unseen_consent;
+pub use refiling::{book_refiled_bill, draft_refiled_bill, list_payments};
 pub use refund::{RefundDraft, find_unpaid_refund, insert_refund_bill, list_unpaid_refunds};
 pub use steps::{
     BillStepResult, answer_returned_bill, decline_to_sign, hand_bills_to_accounting_agency, insert_new_bill,
@@ -53,8 +55,8 @@ entity_table! {
         project: mutable "project_id",
         facility: mutable "facility_id",
         subject: {
-            subject_kind: fixed as token_or_none = one.subject.map(|(kind, _)| kind.as_str()),
-            subject_id: fixed = one.subject.map(|(_, id)| id),
+            subject_kind: mutable as token_or_none = one.subject.map(|(kind, _)| kind.as_str()),
+            subject_id: mutable = one.subject.map(|(_, id)| id),
         } => subject_kind.zip(subject_id),
         way: mutable as token,
         says: {

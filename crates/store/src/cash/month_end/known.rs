@@ -83,9 +83,11 @@ pub fn load_known_entries(tx: &mut Tx<'_>, end: &MonthEnd, list: &AgencyList) ->
     unbooked.retain(|bill| bill.paid.as_ref().is_some_and(|paid| paid.on < end.month.first_day()));
 
     let may_reverse = list.lines.iter().any(AgencyLine::may_reverse);
+    let movements = list_movements(tx, end)?;
+    let vouchers = movements.chunk_by(|one, next| one.voucher == next.voucher);
     Ok(KnownEntries {
         opening: load_opening(tx, end)?,
-        booked: list_movements(tx, end)?,
+        booked: vouchers.filter(|voucher| !civic::cash::bill::is_refiling(voucher)).flatten().cloned().collect(),
         earlier: if may_reverse { list_earlier_entries(tx, end)? } else { Vec::new() },
         unpaid,
         unbooked,
