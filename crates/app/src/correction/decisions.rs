@@ -1,18 +1,21 @@
 //! Corrections of promises, points, resolutions and postings.
 
-use super::{Correctable, Scene, parse_day, save, write};
+use super::{Field, OlderStep, Scene, parse_day, save, write, write_one};
 use crate::Result;
 use crate::error::OrRefuse;
 use civic::decide::objection::{Objection, ObjectionOutcome, ObjectionTarget};
 use civic::decide::point::DiscussionPoint;
 use civic::decide::posting::PublicNotice;
 use civic::decide::promise::source::PromiseSource;
+use civic::decide::promise::validate_promised_day;
 use civic::decide::promise::{Promise, PromiseState};
 use civic::decide::resolution::Resolution;
 use civic::id::{PointId, PromiseId, ResolutionId};
+use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
 use civic::revision::check_day_between;
 use civic::revision::mistake::{Mistake, Obstacle};
+use civic::revision::value::{TypedValue, check_keeps_lateness};
 use civic::stage::StageCondition;
 use store::build::project;
 use store::decide::{motion, objection, point, posting, promise, resolution};
@@ -25,7 +28,7 @@ fn reopen_point(uow: &mut UnitOfWork<'_, '_>, id: PointId) -> Result<DiscussionP
     Ok(uow.update(&open, AuditVerb::Correct)?)
 }
 
-pub(super) fn list_of_promise(tx: &mut Tx<'_>, scene: &Scene) -> Result<Vec<Correctable>> {
+pub(super) fn list_steps_of_promise(tx: &mut Tx<'_>, scene: &Scene) -> Result<Vec<OlderStep>> {
     let one = tx.get(PromiseId::from(scene.origin.page))?;
     if matches!(one.state, PromiseState::Open | PromiseState::Void) {
         return Ok(Vec::new());
@@ -51,7 +54,7 @@ pub(super) fn list_of_promise(tx: &mut Tx<'_>, scene: &Scene) -> Result<Vec<Corr
     Ok(vec![scene.step(Mistake::PromiseEnd, &one, one.state, undo)])
 }
 
-pub(super) fn list_of_talk(tx: &mut Tx<'_>, scene: &Scene) -> Result<Vec<Correctable>> {
+pub(super) fn list_steps_of_talk(tx: &mut Tx<'_>, scene: &Scene) -> Result<Vec<OlderStep>> {
     let origin = scene.origin;
     let mut items = Vec::new();
 
@@ -68,7 +71,7 @@ pub(super) fn list_of_talk(tx: &mut Tx<'_>, scene: &Scene) -> Result<Vec<Correct
                 Ok(record_text_revisions(uow, origin, &wrong, &right, Some(reason))?)
             })
         });
-        items.push(Correctable { about: one.text.clone(), ..scene.step(Mistake::PointOutcome, &one, outcome, undo) });
+        items.push(OlderStep { about: one.text.clone(), ..scene.step(Mistake::PointOutcome, &one, outcome, undo) });
     }
     Ok(items)
 }
@@ -110,20 +113,48 @@ fn revive(uow: &mut UnitOfWork<'_, '_>, scene: &Scene, id: ResolutionId) -> Resu
     post_again(uow, scene, id)
 }
 
-pub(super) fn list_of_resolution(tx: &mut Tx<'_>, scene: &Scene) -> Result<Vec<Correctable>> {
+pub(super) fn list_steps_of_resolution(tx: &mut Tx<'_>, scene: &Scene) -> Result<Vec<OlderStep>> {
+    let one = tx.get(ResolutionId::from(scene.origin.page))?;
+    let sheet = posting::find_by_resolution(tx, one.id)?.filter(|_| !one.ground.holds());
+
+    sheet.map_or(Ok(Vec::new()), |sheet| list_of_objections(tx, scene, &one, &sheet))
+}
+
+/// Any other promise takes its day from its source, which is corrected instead.
+pub(super) fn list_fields_of_promise(tx: &mut Tx<'_>, scene: &Scene) -> Result<Vec<Field>> {
+    let promise = tx.get(PromiseId::from(scene.origin.page))?;
+    let has_own_day = matches!(promise.source, PromiseSource::Answer | PromiseSource::Job(None));
+    if !has_own_day || promise.role != StaffRole::Committee {
+        return Ok(Vec::new());
+    }
+
+    let due = Field::new(
+        TypedValue::PromiseDue,
+        &promise,
+        super::format_optional_day(promise.due),
+        |promise, scene, typed| {
+            let due = check_keeps_lateness(promise.due, parse_day(typed)?, scene.today).refuse()?;
+            let due = validate_promised_day(due, promise.made).refuse()?;
+            Ok(write_one(Promise { due: Some(due), expected: promise.expected.filter(|day| *day > due), ..promise }))
+        },
+    );
+    Ok(vec![due.provided(Obstacle::Settled.refuse_if(!promise.is_open()))])
+}
+
+pub(super) fn list_fields_of_resolution(tx: &mut Tx<'_>, scene: &Scene) -> Result<Vec<Field>> {
     let one = tx.get(ResolutionId::from(scene.origin.page))?;
     let sheet = posting::find_by_resolution(tx, one.id)?;
     if !one.ground.holds() {
-        return sheet.map_or(Ok(Vec::new()), |sheet| list_of_objections(tx, scene, &one, &sheet));
+        return Ok(Vec::new());
     }
 
     let has_begun = project::list_by_matter(tx, one.matter)?.iter().any(|works| works.begun_on.is_some());
-    let deadline = one.deadline.map(|day| day.to_string()).unwrap_or_default();
+    let deadline = super::format_optional_day(one.deadline);
     let mut items = vec![
-        Correctable::value(Mistake::ResolutionDeadline, &one, deadline, |one, scene, typed| {
+        Field::new(TypedValue::ResolutionDeadline, &one, deadline, |one, scene, typed| {
             Ok(write_resolution(scene, one.correct_deadline(parse_day(typed)?, scene.today).refuse()?))
         }),
-        Correctable::value(Mistake::ResolutionFirstDay, &one, one.effective_on.to_string(), |one, scene, typed| {
+        Field::new(TypedValue::ResolutionFirstDay, &one, one.effective_on.to_string(), |one, scene, typed| {
             Ok(write_resolution(scene, one.correct_first_day(parse_day(typed)?).refuse()?))
         })
         .provided(Obstacle::Begun.refuse_if(has_begun)),
@@ -131,7 +162,7 @@ pub(super) fn list_of_resolution(tx: &mut Tx<'_>, scene: &Scene) -> Result<Vec<C
 
     // An earlier day would hide that it was posted late, and one after its entry would reopen a period that is over.
     items.extend(sheet.filter(|sheet| sheet.posted_on < scene.zone.local_day_of(sheet.created_at)).map(|sheet| {
-        Correctable::value(Mistake::PostingDay, &sheet, sheet.posted_on.to_string(), |sheet, scene, typed| {
+        Field::new(TypedValue::PostingDay, &sheet, sheet.posted_on.to_string(), |sheet, scene, typed| {
             let entered_on = scene.zone.local_day_of(sheet.created_at);
             let posted_on = check_day_between(parse_day(typed)?, sheet.posted_on, entered_on).refuse()?;
             let right = PublicNotice { posted_on, ..sheet.restart(posted_on, &scene.rules_today()).refuse()? };
@@ -147,7 +178,7 @@ fn list_of_objections(
     scene: &Scene,
     overturned: &Resolution,
     sheet: &PublicNotice,
-) -> Result<Vec<Correctable>> {
+) -> Result<Vec<OlderStep>> {
     let living = matter::get_following_merge(tx, overturned.matter)?;
     let motions = motion::list_by_matter_without_recusals(tx, living.id)?;
     let id = overturned.id;
@@ -160,7 +191,7 @@ fn list_of_objections(
                 revive(uow, &own, id)
             })
         });
-        Correctable {
+        OlderStep {
             about: one.answer.clone().unwrap_or_default(),
             ..scene.step(Mistake::ObjectionOutcome, one, ObjectionOutcome::ToMeeting, undo)
         }

@@ -259,16 +259,22 @@ impl Organisation {
         Ok(Self { document, ..self })
     }
 
-    /// Updates the name and contact details.
-    pub fn update_name_and_contact(&self, name: &str, contact: &str) -> Result<Self, Vec<OrganisationRefusal>> {
-        let mut faults = ValidationErrors::<OrganisationRefusal>::default();
-        let name = faults
-            .take_value_or_add_error(text::parse_line(name, NAME_CHARS_MAX).map_err(TextFieldError::for_field("name")));
-        let contact = faults.take_value_or_add_error(
-            text::parse_optional_line(contact, CONTACT_CHARS_MAX).map_err(TextFieldError::for_field("contact")),
-        );
-        let new = (|| Some(Self { name: name?, contact: contact?, ..self.clone() }))();
-        faults.into_result(new)
+    /// The form that would register this organisation under `parent`.
+    pub fn to_form<'a>(&'a self, parent: Option<&'a Self>) -> OrganisationForm<'a> {
+        OrganisationForm {
+            kind: self.kind,
+            name: &self.name,
+            place: self.place,
+            parent,
+            branch: self.branch,
+            contact: self.contact.as_deref().unwrap_or_default(),
+        }
+    }
+
+    /// Takes the typed values of `form`, and keeps its state.
+    pub fn correct(&self, form: &OrganisationForm<'_>) -> Result<Self, Vec<OrganisationRefusal>> {
+        let Self { kind, name, place, parent, branch, contact, .. } = create_organisation(self.id, form, self.since)?;
+        Ok(Self { kind, name, place, parent, branch, contact, ..self.clone() })
     }
 
     /// The register has one kind for a township's government and for its stations.
@@ -398,8 +404,11 @@ mod tests {
         let moved = |on| fresh.transition_to(Established, day(on), day("2026-04-01"));
         assert_eq!(moved("2026-04-02"), Err(OrganisationRefusal::DayToCome));
         assert_eq!(moved("2025-12-31"), Err(OrganisationRefusal::TooEarly { from: day("2026-01-01") }));
-        assert_eq!(fresh.update_name_and_contact(" 乡贤会 ", "").unwrap().name, "乡贤会");
-        assert!(fresh.update_name_and_contact("", "").is_err());
+        assert_eq!(
+            fresh.correct(&OrganisationForm { name: " 乡贤会 ", ..fresh.to_form(None) }).unwrap().name,
+            "乡贤会"
+        );
+        assert!(fresh.correct(&OrganisationForm { name: "", ..fresh.to_form(None) }).is_err());
     }
 
     #[test]

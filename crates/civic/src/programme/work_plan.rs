@@ -246,6 +246,26 @@ pub fn create_work_plan_task(id: TaskId, programme: &Programme, form: &TaskForm)
 }
 
 impl Task {
+    /// The form that would make this task. `owner_level` is the level of its owner's place.
+    pub fn to_form(&self, owner_level: PlaceLevel) -> TaskForm {
+        TaskForm {
+            goal: self.goal.clone(),
+            owner: self.owner,
+            owner_level,
+            helpers: self.helpers.clone(),
+            due: self.deadline(),
+            document: self.document.clone(),
+            funding: self.funding.clone().unwrap_or_default(),
+        }
+    }
+
+    /// Takes the typed values of `form`, and keeps what has become of the task.
+    pub fn correct(&self, programme: &Programme, form: &TaskForm) -> Result<Self, Vec<TaskRefusal>> {
+        let Self { goal, owner, due, is_standing, document, funding, .. } =
+            create_work_plan_task(self.id, programme, form)?;
+        Ok(Self { goal, owner, due, is_standing, document, funding, ..self.clone() })
+    }
+
     /// The day of its entry. A plan that was entered after the deadline says nothing about when its work began.
     pub fn first_day(&self, programme: &Programme) -> Day {
         Some(self.id.creation_day()).filter(|day| *day < self.due).unwrap_or(programme.from)

@@ -1,5 +1,6 @@
-//! The days, sums, places and steps that staff can put right, and who must agree.
+//! The older steps that staff can still take back, and who must agree.
 
+use super::value::TypedValue;
 use super::{RevisablePageKind, Revision, RevisionKind, RevisionRefusal};
 use crate::id::AccountId;
 use crate::people::second_party::took_part;
@@ -9,29 +10,20 @@ use crate::token::StrEnum;
 
 str_enum! {
     pub enum Mistake = "mistake" {
-        MatterPlace = "matter_place",
         NeedSorting = "need_sorting",
         NeedMerge = "need_merge",
         NeedAnswer = "need_answer",
         PromiseEnd = "promise_end",
         PointOutcome = "point_outcome",
-        ResolutionDeadline = "resolution_deadline",
-        ResolutionFirstDay = "resolution_first_day",
-        PostingDay = "posting_day",
         ObjectionOutcome = "objection_outcome",
         ProjectStop = "project_stop",
         ProjectFinish = "project_finish",
-        DiaryDay = "diary_day",
-        ContractSum = "contract_sum",
-        ContractRetention = "contract_retention",
         GiftConfirmation = "gift_confirmation",
         LevyClose = "levy_close",
-        WorkOrderCost = "work_order_cost",
-        VoucherNumber = "voucher_number",
         MonthVerdict = "month_verdict",
     }
 
-    /// What rests on a step and closes its way back. Its sentence names the lawful way on.
+    /// What rests on a step or a value, and locks it. Its sentence names the lawful way on.
     pub enum Obstacle = "obstacle" {
         Decided = "decided",
         Answered = "answered",
@@ -43,91 +35,49 @@ str_enum! {
         Billed = "billed",
         Ended = "ended",
         Begun = "begun",
+        Voted = "voted",
+        Settled = "settled",
+        Signed = "signed",
+        Earmarked = "earmarked",
+        Refunded = "refunded",
+        ResidentsOwn = "residents_own",
+        Contested = "contested",
+        Merged = "merged",
+        InUse = "in_use",
     }
-}
-
-/// What a correction asks for besides its reason. A step is only taken back.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MistakeInput {
-    Step,
-    Day,
-    Sum,
-    Line,
-    Place,
 }
 
 impl Mistake {
     pub const fn page(self) -> RevisablePageKind {
         match self {
-            Self::MatterPlace => RevisablePageKind::Matter,
             Self::NeedSorting | Self::NeedMerge | Self::NeedAnswer => RevisablePageKind::Need,
             Self::PromiseEnd => RevisablePageKind::Promise,
             Self::PointOutcome => RevisablePageKind::Talk,
-            Self::ResolutionDeadline | Self::ResolutionFirstDay | Self::PostingDay | Self::ObjectionOutcome => {
-                RevisablePageKind::Resolution
-            }
-            Self::ProjectStop | Self::ProjectFinish | Self::ContractSum | Self::ContractRetention => {
-                RevisablePageKind::Project
-            }
-            Self::DiaryDay => RevisablePageKind::Works,
+            Self::ObjectionOutcome => RevisablePageKind::Resolution,
+            Self::ProjectStop | Self::ProjectFinish => RevisablePageKind::Project,
             Self::GiftConfirmation => RevisablePageKind::Gift,
             Self::LevyClose => RevisablePageKind::Levy,
-            Self::WorkOrderCost => RevisablePageKind::WorkOrder,
-            Self::VoucherNumber => RevisablePageKind::Bill,
             Self::MonthVerdict => RevisablePageKind::MonthEnd,
-        }
-    }
-
-    pub const fn input(self) -> MistakeInput {
-        match self {
-            Self::MatterPlace => MistakeInput::Place,
-            Self::NeedSorting
-            | Self::NeedMerge
-            | Self::NeedAnswer
-            | Self::PromiseEnd
-            | Self::PointOutcome
-            | Self::ObjectionOutcome
-            | Self::ProjectStop
-            | Self::ProjectFinish
-            | Self::GiftConfirmation
-            | Self::LevyClose
-            | Self::MonthVerdict => MistakeInput::Step,
-            Self::ResolutionDeadline | Self::ResolutionFirstDay | Self::PostingDay | Self::DiaryDay => {
-                MistakeInput::Day
-            }
-            Self::ContractSum | Self::ContractRetention | Self::WorkOrderCost => MistakeInput::Sum,
-            Self::VoucherNumber => MistakeInput::Line,
         }
     }
 
     /// Supervision agrees where money or a vote is touched. The township does where a resident objected or gave.
     pub const fn second_post(self) -> Option<StaffRole> {
         match self {
-            Self::MatterPlace
-            | Self::NeedSorting
+            Self::NeedSorting
             | Self::NeedMerge
             | Self::NeedAnswer
             | Self::PromiseEnd
             | Self::PointOutcome
-            | Self::PostingDay
-            | Self::DiaryDay
-            | Self::VoucherNumber
             | Self::MonthVerdict => None,
-            Self::ResolutionDeadline
-            | Self::ResolutionFirstDay
-            | Self::ProjectFinish
-            | Self::ProjectStop
-            | Self::ContractSum
-            | Self::ContractRetention
-            | Self::LevyClose
-            | Self::WorkOrderCost => Some(StaffRole::Supervision),
+            Self::ProjectFinish | Self::ProjectStop | Self::LevyClose => Some(StaffRole::Supervision),
             Self::ObjectionOutcome | Self::GiftConfirmation => Some(StaffRole::Township),
         }
     }
 
     /// Whether the matter's history and dossier may show it.
     pub const fn is_public(self) -> bool {
-        !matches!(self, Self::NeedSorting | Self::NeedMerge | Self::VoucherNumber)
+        !matches!(self, Self::NeedSorting | Self::NeedMerge)
     }
 }
 
@@ -138,6 +88,19 @@ impl Revision {
 
     pub fn mistake(&self) -> Option<Mistake> {
         Mistake::parse(self.field.as_deref()?)
+    }
+
+    pub fn typed_value(&self) -> Option<TypedValue> {
+        TypedValue::parse(self.field.as_deref()?)
+    }
+
+    /// The kind of page on which a value or an older step was corrected.
+    pub fn find_page_kind(&self) -> Option<RevisablePageKind> {
+        self.mistake().map(Mistake::page).or(self.typed_value().map(TypedValue::page))
+    }
+
+    pub fn is_public(&self) -> bool {
+        self.mistake().is_none_or(Mistake::is_public) && self.typed_value().is_none_or(TypedValue::is_public)
     }
 
     pub fn awaited_post(&self) -> Option<StaffRole> {

@@ -5,6 +5,7 @@ pub mod mistake;
 mod parts;
 pub mod step;
 pub mod undo;
+pub mod value;
 
 use crate::id::{AccountId, MatterId, PlaceId, RevisionId};
 use crate::moderation::removal::REMOVED_SENTENCE_PLACEHOLDER;
@@ -50,6 +51,9 @@ str_enum! {
         WorkOrder = "work_order",
         Bill = "bill",
         MonthEnd = "month_end",
+        /// A task of a programme.
+        Task = "task",
+        Organisation = "organisation",
     }
     /// The change that a revision made.
     pub enum RevisionKind = "revision-kind" {
@@ -59,7 +63,7 @@ str_enum! {
         Replaced = "replaced",
         /// A photo was withdrawn.
         Withdrawn = "withdrawn",
-        /// A `Mistake` was put right, or a step was taken back.
+        /// A `TypedValue` was corrected, or a step was taken back.
         Corrected = "corrected",
         /// Its correction waits for the second post.
         Asked = "asked",
@@ -85,6 +89,8 @@ impl RevisablePageKind {
             "f" => Self::Facility,
             "work-orders" => Self::WorkOrder,
             "announcements" => Self::Announcement,
+            "tasks" => Self::Task,
+            "organisations" => Self::Organisation,
             _ => return None,
         })
     }
@@ -113,7 +119,14 @@ impl RevisablePageKind {
             Self::Announcement => Action::Announce,
             Self::Facility | Self::WorkOrder => Action::KeepFacility,
             Self::Promise => Action::KeepPromise,
+            Self::Task => Action::KeepProgramme,
+            Self::Organisation => Action::KeepOrganisation,
         }
+    }
+
+    /// The township types a bill's voucher number, and the committee its job.
+    pub fn list_correcting_actions(self) -> impl Iterator<Item = Action> {
+        [self.required_action()].into_iter().chain((self == Self::Bill).then_some(Action::KeepCash))
     }
 }
 
@@ -145,8 +158,8 @@ pub struct Revision {
 refusals! {
     /// Why a correction is refused.
     pub enum RevisionRefusal {
-        /// The new text equals the old one.
-        Same => Invalid("refusal-revision-same").field("text"),
+        /// No field was changed.
+        Same => Invalid("refusal-revision-same").field("form"),
         /// The form chose neither withdrawing nor replacing the photo.
         Choose => Invalid("field-choose").field("how"),
         /// The wording is locked because people voted on it.
@@ -206,7 +219,11 @@ impl Waits for Revision {
             .with_addressee(PendingTaskAddressee::Post(post))
             .with_visibility(PendingTaskVisibility::Staff)
             .with_matter(self.matter)
-            .with_title(self.before.as_ref().filter(|_| self.is_about_step()))
+            .with_title(if self.is_about_step() {
+                self.before.as_ref()
+            } else {
+                self.reason.as_ref().filter(|_| self.matter.is_none())
+            })
             .with_pending_since_day(self.on)
         };
 
@@ -254,7 +271,7 @@ impl Auditable for Revision {
         }
     }
     fn shown(&self) -> DossierTextVisibility {
-        if self.mistake().is_none_or(mistake::Mistake::is_public) {
+        if self.is_public() {
             DossierTextVisibility::Texts(&["before", "after", "reason"])
         } else {
             DossierTextVisibility::Nothing

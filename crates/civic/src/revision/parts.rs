@@ -34,11 +34,9 @@ const fn multiline_field(field: &'static str, max: usize) -> RevisableField {
 }
 
 impl RevisableField {
-    /// Validates the text that replaces `before`. An unchanged text is refused.
-    pub fn parse_replacement(self, before: &str, typed: &str) -> Result<String, RevisionRefusal> {
+    pub fn parse(self, typed: &str) -> Result<String, RevisionRefusal> {
         let read = if self.lines { text::parse_multiline_text } else { text::parse_line };
-        let after = read(typed, self.max).map_err(TextFieldError::for_field("text"))?;
-        if after == before { Err(RevisionRefusal::Same) } else { Ok(after) }
+        Ok(read(typed, self.max).map_err(TextFieldError::for_field("text"))?)
     }
 }
 

@@ -85,7 +85,10 @@ impl Revision {
     pub fn second_post(&self) -> Option<StaffRole> {
         match self.field.as_deref()?.split_once('.') {
             Some((STEP_FIELD, post)) => StaffRole::parse(post),
-            _ => self.mistake()?.second_post(),
+            _ => match self.typed_value() {
+                Some(value) => value.second_post().filter(|_| self.asked_by.is_some()),
+                None => self.mistake()?.second_post(),
+            },
         }
     }
 }

@@ -27,7 +27,7 @@ entity_table! {
             form: fixed as token_or_none = one.sort.informal_format().map(StrEnum::as_str),
         } => MeetingKind::from_parts(body, mode, form).ok_or_else(|| row.corrupt_error())?,
         state: mutable as token,
-        title: fixed,
+        title: mutable,
         held_on: mutable,
         minute: mutable as int_or_none,
         venue: mutable,

@@ -41,8 +41,8 @@ entity_table! {
             abstained_area_cm2: fixed = one.counting.tally.abstained.area_cm2,
             invalid: fixed = one.counting.tally.invalid.units,
             invalid_area_cm2: fixed = one.counting.tally.invalid.area_cm2,
-            teller: fixed = one.counting.teller.as_str(),
-            scrutineer: fixed = one.counting.scrutineer.as_str(),
+            teller: mutable = one.counting.teller.as_str(),
+            scrutineer: mutable = one.counting.scrutineer.as_str(),
             on_paper_ballots: fixed = one.counting.on_paper_ballots,
             dissent: fixed = one.counting.dissent.as_deref(),
         } => VoteCountInput {

@@ -97,14 +97,16 @@ pub(super) fn add_new_need_to_counts(tx: &mut Tx<'_>, need: &Need, setting: Need
 
 /// Updates the counts after a need changed.
 pub(super) fn update_counts_on_need_change(tx: &mut Tx<'_>, before: &Need, after: &Need) -> Result<()> {
-    let (heard, ended) =
-        (category_count_key(before) != category_count_key(after), ended_count_key(before) != ended_count_key(after));
+    let (heard, ended) = (
+        category_count_key(before) != category_count_key(after) || before.raised.year() != after.raised.year(),
+        ended_count_key(before) != ended_count_key(after),
+    );
     if !heard && !ended {
         return Ok(());
     }
     let setting = NeedCountGroupKeys::load(tx, before)?;
-    // An update never writes `place` or `raised`, so the counts must keep using the old values.
-    let after = Need { place: before.place, raised: before.raised, ..after.clone() };
+    // An update never writes `place`, so the counts must keep using the old one.
+    let after = Need { place: before.place, ..after.clone() };
     for (need, more) in [(before, -1), (&after, 1)] {
         if heard {
             adjust_category_count(tx, need, setting, more)?;

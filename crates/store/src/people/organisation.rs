@@ -14,11 +14,11 @@ use civic::token::StrEnum;
 entity_table! {
     Organisation in "organisation", |row, one| {
         id: fixed,
-        kind: fixed as token,
+        kind: mutable as token,
         name: mutable,
         place: mutable "place_id",
         parent: mutable "parent_id",
-        branch: fixed,
+        branch: mutable,
         contact: mutable,
         state: mutable as token,
         since: mutable,
@@ -31,7 +31,7 @@ impl Entity for Organisation {
     type Id = OrganisationId;
     const VERSION: Option<fn(&mut Self) -> &mut i64> = Some(|one| &mut one.version);
 
-    fn cascade(&self, uow: &mut crate::UnitOfWork<'_, '_>, _: civic::record::AuditVerb) -> Result<()> {
+    fn cascade(&self, uow: &mut crate::UnitOfWork<'_, '_>, verb: civic::record::AuditVerb) -> Result<()> {
         super::term::refresh_term_expiry_reminder(uow.tx, self.id)?;
         let vacant =
             sql!("SELECT id FROM responsibility WHERE county_id = $1 AND organisation_id = $2 AND vacant LIMIT 10000");
@@ -44,7 +44,8 @@ impl Entity for Organisation {
             self.id,
         )?;
 
-        if self.branch {
+        // A correction may have taken the tick away.
+        if self.branch || verb == civic::record::AuditVerb::Correct {
             crate::programme::work_plan::refresh_tasks_for_each(uow.tx)?;
         }
 

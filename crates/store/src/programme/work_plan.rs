@@ -1,35 +1,38 @@
 //! Tasks of work plans.
 
 use crate::entity::{self, Entity, entity_table};
+use crate::people::{organisation, place};
 use crate::{Result, Tx, args, sql};
 use civic::id::{OrganisationId, PlaceId, ProgrammeId, TaskId};
 use civic::people::doer::Doer;
-use civic::people::place::Place;
+use civic::people::place::{Place, PlaceLevel};
 use civic::programme::evidence;
 use civic::programme::programme::Programme;
 use civic::programme::work_plan::{NamedOwner, Task, TaskOwner};
+use civic::time::Day;
 use civic::time::Timestamp;
+use std::collections::{BTreeMap, BTreeSet};
 
 entity_table! {
     Task in "task", |row, one| {
         id: fixed,
         programme: fixed "programme_id",
-        goal: fixed,
+        goal: mutable,
         owner: {
             owner_id: mutable -> Option<OrganisationId> = one.owner.doer.organisation(),
-            office_id: fixed -> Option<PlaceId> = one.owner.doer.office(),
-            is_for_each: fixed = one.owner.is_for_each,
+            office_id: mutable -> Option<PlaceId> = one.owner.doer.office(),
+            is_for_each: mutable = one.owner.is_for_each,
         } => TaskOwner {
             doer: owner_id.map(Doer::Organisation).or(office_id.map(Doer::Office)).ok_or_else(|| row.corrupt_error())?,
             is_for_each,
         },
-        is_standing: fixed,
+        is_standing: mutable,
         helpers: {
             helper_ids: fixed -> String = evidence::join_ids_with_commas(&one.helpers),
         } => evidence::parse_comma_separated_ids(&helper_ids).ok_or_else(|| row.corrupt_error())?,
-        due: fixed "due_on",
-        document: fixed,
-        funding: fixed,
+        due: mutable "due_on",
+        document: mutable,
+        funding: mutable,
         evidence: {
             evidence: mutable -> String = evidence::join_evidence_links(&one.evidence),
         } => evidence::parse_evidence_links(&evidence).ok_or_else(|| row.corrupt_error())?,
@@ -104,6 +107,41 @@ fn link_organisations(tx: &mut Tx<'_>, task: &Task) -> Result<()> {
         )?;
     }
     Ok(())
+}
+
+const REGISTER_ROWS_MAX: u32 = 20_000;
+
+/// Lists the organisations and offices at and below a place. Each has a name of its own.
+pub fn list_owners(tx: &mut Tx<'_>, within: PlaceId, today: Day) -> Result<Vec<NamedOwner>> {
+    let places: BTreeMap<_, _> = place::list_all_including_ended(tx)?.into_iter().map(|one| (one.id, one)).collect();
+    let register = organisation::list(tx, within, None, None, None, REGISTER_ROWS_MAX)?;
+    let parents: BTreeSet<_> =
+        register.iter().filter(|one| one.organisation.branch).filter_map(|one| one.organisation.parent).collect();
+
+    let mut all = Vec::new();
+    let mut add = |doer, has_members, name: &str, at: &Place| {
+        for is_for_each in [false, true].into_iter().filter(|each| !each || has_members) {
+            all.push(NamedOwner::new(TaskOwner { doer, is_for_each }, name, at.clone()));
+        }
+    };
+
+    let own = tx.get(within)?;
+    add(Doer::Office(within), own.kind.level() == PlaceLevel::County, &own.name, &own);
+    for one in register.iter().map(|listed| &listed.organisation) {
+        add(Doer::Organisation(one.id), parents.contains(&one.id), &one.name, places.get(&one.place).unwrap_or(&own));
+    }
+    for below in place::list_places_below(tx, within, today)? {
+        add(Doer::Office(below.id), false, &below.name, &below);
+    }
+
+    let mut uses = BTreeMap::<String, usize>::new();
+    all.iter().for_each(|one| *uses.entry(one.name.clone()).or_default() += 1);
+    for one in all.iter_mut().filter(|one| uses.get(&one.name) > Some(&1)) {
+        let above = one.place.parent.and_then(|id| places.get(&id)).map_or("", |place| &place.name);
+        let seat = if one.name == one.place.name { "" } else { &one.place.name };
+        one.name = format!("{}（{above}{seat}）", one.name);
+    }
+    Ok(all)
 }
 
 pub fn name_owner(tx: &mut Tx<'_>, owner: TaskOwner) -> Result<NamedOwner> {

@@ -5,8 +5,9 @@ mod write;
 
 pub use page::{RevisableItem, RevisableItemContent, RevisedPageRef, is_topic_locked, list_revisable_items};
 pub(crate) use write::record_photo_revision;
-pub use write::{RevisionChange, record_text_revisions, withdraw_photo_after_backup_restore};
+pub use write::{RevisionChange, quote_in_history, record_text_revisions, withdraw_photo_after_backup_restore};
 
+use crate::encrypted::{Binding, is_encrypted};
 use crate::entity::{Entity, entity_table};
 use crate::{Result, Tx, UnitOfWork, args, sql};
 use civic::id::{MatterId, PlaceId, RevisionId, StepId};
@@ -23,9 +24,9 @@ entity_table! {
         subject: fixed "noun_id",
         field: fixed,
         kind: mutable as token,
-        before: mutable "before_text",
-        after: mutable "after_text",
-        reason: mutable,
+        before: mutable "before_text" as private,
+        after: mutable "after_text" as private,
+        reason: mutable as private,
         on: fixed "revised_on",
         role: fixed "post" as token_or_none,
         asked_by: fixed,
@@ -34,6 +35,14 @@ entity_table! {
 
 impl Entity for Revision {
     type Id = RevisionId;
+
+    fn private_binding(&self, column: &str) -> Option<Binding> {
+        // A text that looks encrypted is encrypted, so that it reads back as typed.
+        let has_mark = [&self.before, &self.after, &self.reason].into_iter().flatten().any(|text| is_encrypted(text));
+        let has_words = ["before_text", "after_text", "reason"].contains(&column);
+
+        (has_words && (!self.is_public() || has_mark)).then_some(Binding::Row)
+    }
 }
 
 /// Lists a page's revisions, latest first, older than the cursor `before`. A matter's history covers all its pages and

@@ -5,7 +5,7 @@ use crate::decide::{motion, option, point, resolution, topic};
 use crate::intake::need;
 use crate::{Entity, Result, Tx, UnitOfWork};
 use civic::decide::topic::Topic;
-use civic::id::{AnnouncementId, FacilityId, FileId, Id, MatterId, PlaceId, ProjectId, PromiseId, WorksId};
+use civic::id::{AnnouncementId, FacilityId, FileId, MatterId, NeedId, PlaceId, ProjectId, PromiseId, WorksId};
 use civic::record::{Auditable, DossierTextVisibility, EntityKind};
 use civic::revision::{self as law, Revisable, RevisableField, RevisablePageKind};
 use uuid::Uuid;
@@ -37,21 +37,11 @@ pub struct RevisableItem {
     pub content: RevisableItemContent,
     /// Whether a vote has locked the wording.
     pub fixed: bool,
-    subject: Uuid,
+    pub subject: Uuid,
     write: ApplyRevisionFn,
 }
 
 impl RevisableItem {
-    /// The key that identifies the item in a form.
-    pub fn form_key(&self) -> String {
-        match &self.content {
-            RevisableItemContent::Text(part, _) => {
-                format!("{}.{}", Id::<()>::from(self.subject).public_alias(), part.field)
-            }
-            RevisableItemContent::Photo(file, _) => file.to_string(),
-        }
-    }
-
     /// Applies the change to the entity and writes the revision.
     pub fn apply_revision(
         &self,
@@ -81,6 +71,7 @@ fn collect_entity_items<K: Entity + Revisable>(mut one: K, fixed: bool) -> Vec<R
 pub fn list_revisable_items(tx: &mut Tx<'_>, kind: RevisablePageKind, page: Uuid) -> Result<Vec<RevisableItem>> {
     Ok(match kind {
         RevisablePageKind::Matter => list_matter_items(tx, page.into())?,
+        RevisablePageKind::Need => list_need_items(tx, page.into())?,
         RevisablePageKind::Talk => point::list_by_meeting(tx, page.into())?
             .into_iter()
             .filter(|one| !one.text.is_empty())
@@ -94,6 +85,19 @@ pub fn list_revisable_items(tx: &mut Tx<'_>, kind: RevisablePageKind, page: Uuid
         RevisablePageKind::Facility => collect_entity_items(tx.get(FacilityId::from(page))?, false),
         _ => Vec::new(),
     })
+}
+
+/// A need's page shows its matter's title too.
+fn list_need_items(tx: &mut Tx<'_>, id: NeedId) -> Result<Vec<RevisableItem>> {
+    let need = tx.get(id)?;
+    if need.shown() == DossierTextVisibility::Nothing {
+        return Ok(Vec::new());
+    }
+
+    let mut items = collect_entity_items(crate::lifecycle::matter::get_following_merge(tx, need.matter)?, false);
+    items.retain(|item| matches!(item.content, RevisableItemContent::Text(..)));
+    items.extend(collect_entity_items(need, false));
+    Ok(items)
 }
 
 fn list_matter_items(tx: &mut Tx<'_>, id: MatterId) -> Result<Vec<RevisableItem>> {

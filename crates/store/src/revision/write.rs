@@ -5,11 +5,11 @@ use crate::decide::promise;
 use crate::manage::facility;
 use crate::moderation::known;
 use crate::people::place;
-use crate::{Entity, Error, Result, UnitOfWork, args, entity, files, sql};
+use crate::{Entity, Error, Result, Tx, UnitOfWork, args, entity, files, sql};
 use civic::decide::point::DiscussionPoint;
 use civic::decide::promise::Promise;
 use civic::decide::promise::source::PromiseSource;
-use civic::id::{FacilityId, FileId, MatterId, PromiseId, WorksId};
+use civic::id::{FacilityId, FileId, MatterId, PlaceId, PromiseId, WorksId};
 use civic::people::place::find_village;
 use civic::record::{AuditVerb, EntityKind};
 use civic::revision::{Revisable, RevisableField, Revision, RevisionKind, mask_flagged_text_for_history};
@@ -105,14 +105,8 @@ pub fn record_text_revisions<K: Entity + Revisable>(
 ) -> Result<()> {
     let (mut old, mut new) = (before.clone(), after.clone());
     for ((part, old), (_, new)) in old.texts().into_iter().zip(new.texts()).filter(|(old, new)| old != new) {
-        let ancestors = place::ancestors(uow.tx, origin.place)?;
-        let at = find_village(&ancestors).or(ancestors.first()).ok_or(Error::Missing)?;
-        let mut quote = |text: Option<&mut String>| match text {
-            Some(text) => {
-                known::load_known_residents(uow.tx, at, text).map(|known| mask_flagged_text_for_history(text, &known))
-            }
-            None => Ok(String::new()),
-        };
+        let mut quote =
+            |text: Option<&mut String>| quote_in_history(uow.tx, origin.place, text.map_or("", |text| text));
         let (field, old, new) = (Some(part.field.to_owned()), Some(quote(old)?), Some(quote(new)?));
         let revision = Revision {
             field,
@@ -123,6 +117,17 @@ pub fn record_text_revisions<K: Entity + Revisable>(
         uow.insert(&revision, AuditVerb::Create)?;
     }
     Ok(())
+}
+
+/// Masks the names and numbers that the check of public texts finds at this place.
+pub fn quote_in_history(tx: &mut Tx<'_>, at: PlaceId, text: &str) -> Result<String> {
+    if text.is_empty() {
+        return Ok(String::new());
+    }
+
+    let ancestors = place::ancestors(tx, at)?;
+    let at = find_village(&ancestors).or(ancestors.first()).ok_or(Error::Missing)?;
+    Ok(mask_flagged_text_for_history(text, &known::load_known_residents(tx, at, text)?))
 }
 
 fn build_base_revision<K: Entity>(

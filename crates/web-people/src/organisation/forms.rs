@@ -1,4 +1,4 @@
-//! Forms for creating and editing an organisation and changing its state.
+//! Forms for creating an organisation and changing its state.
 
 use super::pages::{OrganisationWithPlace, load_organisation, parse_organisation_id};
 use app::people::hand_over::organisation::has_open_work;
@@ -21,8 +21,6 @@ use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
 /// Maximum number of places offered in the form.
 const PLACE_OPTIONS_MAX: u32 = 200;
-/// Far more organisations than one place has.
-const NEIGHBOURS_MAX: u32 = 10_000;
 
 /// The place options of a form. `ancestors` holds the requested (or the user's own) place and its ancestors; `places` holds
 /// that place and its children.
@@ -125,10 +123,6 @@ fn load_parent_organisation(tx: &mut Tx<'_>, typed: &str) -> Result<Option<Organ
     }
 }
 
-fn check_name_is_free(tx: &mut Tx<'_>, named: &Organisation) -> Result<()> {
-    named.check_name_is_free(&organisation::list_by_place(tx, named.place, None, NEIGHBOURS_MAX)?).refuse()
-}
-
 /// Creates an organisation in the `Preparing` state.
 pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
@@ -151,7 +145,7 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
             };
             let id = uow.new_id();
             let made = law::create_organisation(id, &form, uow.today)?.with_document(&document).refuse()?;
-            check_name_is_free(uow.tx, &made)?;
+            app::correction::check_organisation_name_is_free(uow.tx, &made)?;
             uow.insert(&made, AuditVerb::Create)?;
             Ok(format!("/organisations/{id}"))
         })
@@ -168,7 +162,6 @@ pub(super) async fn new(ctx: RequestContext, mut f: FormState) -> Result<Respons
 #[template(path = "people/organisation/keep.html")]
 struct ManageOrganisationPage {
     layout: PageLayout,
-    form: FormState,
     g: FormState,
     name: String,
     now: String,
@@ -180,7 +173,6 @@ struct ManageOrganisationPage {
 async fn build_manage_page(
     ctx: &RequestContext,
     loaded: &OrganisationWithPlace,
-    form: FormState,
     g: FormState,
 ) -> Result<Page<ManageOrganisationPage>> {
     let id = loaded.noun.id;
@@ -197,21 +189,9 @@ async fn build_manage_page(
         now: w.t2("organisation-since", "state", w.enum_label(one.state), "day", w.format_day(&one.since, &ctx.today)),
         id: one.id.to_string(),
         states: next.map(|s| (s.as_str().to_owned(), w.t(&format!("organisation-to-{}", s.as_str())))).collect(),
-        form,
         g,
         layout: loaded.page_layout(ctx),
     }))
-}
-
-fn list_organisation_values(organisation: &Organisation) -> FormState {
-    FormState::default()
-        .with_value("name", organisation.name.as_str())
-        .with_value("document", organisation.document.clone().unwrap_or_default())
-        .with_value("contact", organisation.contact.clone().unwrap_or_default())
-}
-
-fn default_edit_form(ctx: &RequestContext, loaded: &OrganisationWithPlace) -> FormState {
-    FormState::empty(&ctx.app).showing(&list_organisation_values(&loaded.noun))
 }
 
 fn default_state_change_form(ctx: &RequestContext) -> FormState {
@@ -238,43 +218,10 @@ pub(crate) async fn load_kept_organisation(
     Ok((loaded, role))
 }
 
-/// Shows the forms for editing an organisation and for changing its state.
+/// Shows the form for changing its state.
 pub(super) async fn show_manage_page(ctx: RequestContext, Path(id): Path<String>) -> Result<Response> {
     let (loaded, _) = load_kept_organisation(&ctx, &id).await?;
-    let (form, g) = (default_edit_form(&ctx, &loaded), default_state_change_form(&ctx));
-    build_manage_page(&ctx, &loaded, form, g).await?.render_ok()
-}
-
-/// Updates the name and contact details.
-pub(super) async fn update_organisation(
-    ctx: RequestContext,
-    Path(id): Path<String>,
-    mut form: FormState,
-) -> Result<Response> {
-    let (loaded, role) = load_kept_organisation(&ctx, &id).await?;
-    let id = loaded.noun.id;
-    let document = form.value("document").to_owned();
-    let (name, contact) = (form.value("name").to_owned(), form.value("contact").to_owned());
-    let shown = form.read_shown();
-
-    let written = idempotent_write(&ctx, role, &form, move |uow| {
-        let old = uow.get(id)?;
-        let new = old.update_name_and_contact(&name, &contact)?.with_document(&document).refuse()?;
-        shown.check(&list_organisation_values(&old))?;
-
-        if new.name != old.name {
-            check_name_is_free(uow.tx, &new)?;
-        }
-
-        uow.update(&new, AuditVerb::Change)?;
-        Ok(format!("/organisations/{id}"))
-    })
-    .await;
-    if let Some(done) = form.catch_refusal_as_field_error(written, "name", &ctx)? {
-        return Ok(done);
-    }
-    let g = default_state_change_form(&ctx);
-    build_manage_page(&ctx, &loaded, form, g).await?.render_unprocessable()
+    build_manage_page(&ctx, &loaded, default_state_change_form(&ctx)).await?.render_ok()
 }
 
 pub(super) async fn change_organisation_state(
@@ -304,6 +251,5 @@ pub(super) async fn change_organisation_state(
             return Ok(done);
         }
     }
-    let form = default_edit_form(&ctx, &loaded);
-    build_manage_page(&ctx, &loaded, form, g).await?.render_unprocessable()
+    build_manage_page(&ctx, &loaded, g).await?.render_unprocessable()
 }

@@ -42,8 +42,6 @@ pub fn routes() -> Vec<Route> {
             MenuEntry::Organisations,
             forms::show_manage_page,
         ),
-        Route::post("/organisations/{id}/change", Action::KeepOrganisation, forms::update_organisation)
-            .texts(ORGANISATION_TEXTS),
         Route::post("/organisations/{id}/move", Action::KeepOrganisation, forms::change_organisation_state)
             .way_back(WayBack::FinalForOthers("way-back-organisation"))
             .no_public_text(),

@@ -1,7 +1,7 @@
-//! The revision history of a page. Staff who may correct the page also pick the text or photo to correct here.
+//! The revision history of a page. Staff who may correct the page also find its form and its ways back here.
 
-use super::format_field_label;
 use super::load::{RevisablePageContext, load_authorised_revisable_page};
+use super::{format_field_label, name_revision};
 use app::list_limits::truncate_to_page;
 use app::{Locale, Result};
 use askama::Template;
@@ -34,12 +34,13 @@ struct HistoryPage {
     layout: PageLayout,
     about: String,
     back: String,
-    done: bool,
+    /// The message key of what was just saved.
+    done: Option<&'static str>,
     revisions: Vec<RevisionView>,
     first: Option<String>,
     next: Option<String>,
     choices: Vec<ListItemLinkView>,
-    voted: bool,
+    edit: Option<String>,
     /// What can no longer be put right, and why.
     closed: Vec<(String, String)>,
     ways: Vec<String>,
@@ -59,11 +60,7 @@ fn build_revision_view(one: &Revision, author: Option<String>, w: &Locale, today
     };
 
     RevisionView {
-        label: match one.mistake() {
-            Some(mistake) => w.enum_label(mistake),
-            None if one.is_about_step() => w.t("step-taken-back"),
-            None => format_field_label(w, one.noun, one.field.as_deref()),
-        },
+        label: name_revision(one, w),
         meta: w.join_list(&[
             &w.format_day(&one.on, &today),
             &author.unwrap_or_else(|| staff_role_label(w, one.role)),
@@ -72,7 +69,7 @@ fn build_revision_view(one: &Revision, author: Option<String>, w: &Locale, today
         ]),
         pieces: if one.is_about_step() {
             vec![DiffSegment::Same(before)]
-        } else if one.mistake().is_some() && !erased {
+        } else if one.find_page_kind().is_some() && !erased {
             vec![DiffSegment::Same(format!("{before} → {after}"))]
         } else {
             diff_texts(&before, &after)
@@ -81,16 +78,13 @@ fn build_revision_view(one: &Revision, author: Option<String>, w: &Locale, today
     }
 }
 
-fn build_revisable_item_link(item: &RevisableItem, source: &RevisablePageContext, w: &Locale) -> ListItemLinkView {
-    let (name, field): (String, _) = match &item.content {
-        RevisableItemContent::Text(part, text) => (civic::text::truncate(text, EXCERPT_CHARS_MAX), Some(part.field)),
-        RevisableItemContent::Photo(_, n) => (w.t1("revision-photo-n", "n", *n), None),
-    };
-    ListItemLinkView {
-        href: format!("{}/correct?item={}", source.here, item.form_key()),
-        name,
-        text: format_field_label(w, item.noun, field),
-    }
+fn link_photo(item: &RevisableItem, source: &RevisablePageContext, w: &Locale) -> Option<ListItemLinkView> {
+    let RevisableItemContent::Photo(file, position) = item.content else { return None };
+    Some(ListItemLinkView {
+        href: format!("{}/correct?item={file}", source.here),
+        name: w.t1("revision-photo-n", "n", position),
+        text: format_field_label(w, item.noun, None),
+    })
 }
 
 pub(super) async fn show_history(
@@ -110,12 +104,14 @@ pub(super) async fn render_history(
 ) -> Result<Response> {
     let (kind, id, before) = (source.kind, source.origin.page, RevisionId::parse(asked.value("before")));
     let corrects = source.permitted_editor_role(ctx).is_some();
-    let mistakes = if corrects {
+    let (mistakes, has_fields) = if corrects {
         let scene = source.load_scene(ctx).await?;
-        ctx.read_transaction(move |tx| scene.list(tx, kind)).await?
+        ctx.read_transaction(move |tx| Ok((scene.list_steps(tx, kind)?, !scene.list_fields(tx, kind)?.is_empty())))
+            .await?
     } else {
-        Vec::new()
+        (Vec::new(), false)
     };
+    source.log_access(ctx);
 
     let bodies = ctx.list_bodies();
     let now = ctx.now;
@@ -157,11 +153,11 @@ pub(super) async fn render_history(
         .filter_map(|one| {
             Some(ListItemLinkView {
                 href: super::way_back::format_request_href(one)?,
-                name: w.enum_label(one.mistake()?),
+                name: name_revision(one, &w),
                 text: w.t("work-kind-correction_agree"),
             })
         });
-    let text_links = items.iter().filter(|item| !item.fixed).map(|item| build_revisable_item_link(item, source, &w));
+    let photo_links = items.iter().filter_map(|item| link_photo(item, source, &w));
 
     let page = HistoryPage {
         ways,
@@ -172,12 +168,16 @@ pub(super) async fn render_history(
         layout: PageLayout::for_place(ctx, &source.ancestors).with_matter(&source.matter),
         about: source.describe(&w),
         back: source.back.clone(),
-        done: ctx.signed.is_some() && asked.has_value("done", "1"),
+        done: match asked.value("done") {
+            "1" if ctx.signed.is_some() => Some("revision-done"),
+            "asked" if ctx.signed.is_some() => Some("revision-asked"),
+            _ => None,
+        },
         revisions: rows.iter().zip(authors).map(|(one, by)| build_revision_view(one, by, &w, ctx.today)).collect(),
         first: before.map(|_| source.here.clone()),
         next: rows.last().filter(|_| more).map(|last| format!("{}?before={}", source.here, last.id)),
-        choices: requests.chain(mistake_links).chain(text_links).chain(step_links).collect(),
-        voted: items.iter().any(|item| item.fixed),
+        choices: requests.chain(step_links).chain(mistake_links).chain(photo_links).collect(),
+        edit: has_fields.then(|| format!("{}/edit", source.here)),
     };
     Page(page).render_ok()
 }

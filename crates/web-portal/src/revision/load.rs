@@ -7,13 +7,14 @@ use civic::cash::levy::Levy;
 use civic::decide::meeting::{MeetingKind, MeetingState};
 use civic::decide::promise::Promise;
 use civic::id::{
-    AnnouncementId, BillId, ContributionId, LevyId, MeetingId, MonthEndId, PlaceId, PromiseId, ResolutionId,
-    WorkOrderId, WorksId,
+    AnnouncementId, BillId, ContributionId, LevyId, MeetingId, MonthEndId, OrganisationId, PlaceId, PromiseId,
+    ResolutionId, TaskId, WorkOrderId, WorksId,
 };
 use civic::lifecycle::code::PublicNumber;
+use civic::people::organisation::Organisation;
 use civic::people::place::Place;
 use civic::people::second_party::took_part;
-use civic::people::standing::{AccessDecision, StaffRole, Visibility, decide_access};
+use civic::people::standing::{AccessDecision, Action, StaffRole, Visibility, decide_access};
 use civic::revision::{RevisablePageKind, Revision};
 use civic::token::StrEnum;
 use store::Tx;
@@ -40,6 +41,8 @@ pub(super) struct RevisablePageContext {
     /// Only for the history of a matter itself.
     pub matter: Option<civic::lifecycle::matter::Matter>,
     promise: Option<Promise>,
+    /// The places whose posts correct it.
+    keeping_path: Vec<PlaceId>,
 }
 
 impl RevisablePageContext {
@@ -54,19 +57,22 @@ impl RevisablePageContext {
     /// Returns the staff role in which the user may correct this page, if any. The route's own permission check is
     /// wider: it admits the editors of every page kind.
     pub(super) fn permitted_editor_role(&self, ctx: &RequestContext) -> Option<StaffRole> {
-        match (
-            &self.promise,
-            decide_access(
-                &ctx.principal(),
-                self.kind.required_action(),
-                &self.place_path(),
-                Visibility::Public,
-                ctx.today,
-            ),
-        ) {
-            (Some(one), _) => find_role_responsible_for_promise(one, ctx, &self.place_path()),
-            (None, AccessDecision::Yes(role)) => role,
-            (None, _) => None,
+        if let Some(promise) = &self.promise {
+            return find_role_responsible_for_promise(promise, ctx, &self.place_path());
+        }
+
+        let find_role =
+            |action| match decide_access(&ctx.principal(), action, &self.keeping_path, Visibility::Public, ctx.today) {
+                AccessDecision::Yes(role) => role,
+                _ => None,
+            };
+        self.kind.list_correcting_actions().find_map(find_role)
+    }
+
+    /// A need's fields and history name its raiser.
+    pub(super) fn log_access(&self, ctx: &RequestContext) {
+        if self.kind == RevisablePageKind::Need {
+            ctx.log_staff_access_to_names(Action::HandleNeeds, &self.place_path(), [self.origin.page]);
         }
     }
 
@@ -75,12 +81,20 @@ impl RevisablePageContext {
         let holds = |post: &StaffRole| {
             ctx.principal().standings.iter().any(|one| one.role == *post && self.place_path().contains(&one.place))
         };
-        asked.mistake()?.second_post().filter(holds).filter(|_| !took_part(ctx.account().ok(), [asked.asked_by]))
+        asked
+            .second_post()
+            .filter(|_| !asked.is_about_step())
+            .filter(holds)
+            .filter(|_| !took_part(ctx.account().ok(), [asked.asked_by]))
     }
 
     pub(super) async fn load_scene(&self, ctx: &RequestContext) -> Result<Scene> {
+        let posts = ctx.principal().standings;
+        let seat = self.ancestors.iter().rfind(|place| posts.iter().any(|post| post.place == place.id));
+
         Ok(Scene {
             origin: self.origin,
+            seat: seat.map_or(self.origin.place, |place| place.id),
             path: self.place_path(),
             rules: ctx.app.rules(ctx.county.id).await?,
             zh: ctx.app.locale(Lang::Zh),
@@ -107,7 +121,7 @@ pub(super) async fn load_authorised_revisable_page(
 ) -> Result<RevisablePageContext> {
     let kind = RevisablePageKind::parse(kind).ok_or(Error::NotFound)?;
     let reader = ctx.clone();
-    let source = ctx.read_transaction(move |tx| load_revisable_page(tx, kind, &key, &reader.locale())).await?;
+    let source = ctx.read_transaction(move |tx| load_revisable_page(tx, kind, &key, &reader)).await?;
     ctx.authorise(&source.place_path(), Visibility::Public)?;
 
     let path = source.place_path();
@@ -119,12 +133,13 @@ fn load_revisable_page(
     tx: &mut Tx<'_>,
     kind: RevisablePageKind,
     key: &str,
-    w: &Locale,
+    ctx: &RequestContext,
 ) -> Result<RevisablePageContext> {
+    let w = &ctx.locale();
     let id = || Uuid::parse_str(key).map_err(|_| Error::NotFound);
     let number = || PublicNumber::parse(key).map_err(|_| Error::NotFound);
     let key = id().map(|id| id.to_string()).or_else(|_| number().map(|number| number.to_string()))?;
-    let (mut own_matter, mut promise) = (None, None);
+    let (mut own_matter, mut promise, mut organisation) = (None, None, None);
     let (page, place, matter, title, back) = match kind {
         RevisablePageKind::Matter => {
             let named = matter::get_by_number(tx, &number()?)?;
@@ -170,6 +185,13 @@ fn load_revisable_page(
         }
         RevisablePageKind::Need => {
             let one = store::intake::need::get_excluding_complaints(tx, id()?.into())?;
+            // Somebody whom the words name must not learn who said them.
+            if let Ok(account) = ctx.account()
+                && app::intake::need::is_account_named(tx, account, &one, ctx.today)?
+            {
+                return Err(Error::NotFound);
+            }
+
             let living = matter::get_following_merge(tx, one.matter)?;
             (id()?, one.place, Some(living.id), living.title.unwrap_or_default(), format!("/needs/{key}"))
         }
@@ -208,16 +230,34 @@ fn load_revisable_page(
             let one = tx.get(MonthEndId::from(id()?))?;
             (id()?, one.village, None, one.month.to_string(), format!("/month-ends/{key}"))
         }
+        RevisablePageKind::Task => {
+            let task = tx.get(TaskId::from(id()?))?;
+            (
+                id()?,
+                tx.get(task.programme)?.place,
+                None,
+                task.goal,
+                format!("/programmes/{}?list=tasks", task.programme),
+            )
+        }
+        RevisablePageKind::Organisation => {
+            let one: &Organisation = organisation.insert(tx.get(OrganisationId::from(id()?))?);
+            (id()?, one.place, None, one.name.clone(), format!("/organisations/{key}"))
+        }
         RevisablePageKind::Facility => {
             let one = facility::get_by_number(tx, &number()?)?;
             (one.id.uuid(), one.place, one.matter, one.sheet.name, format!("/f/{key}"))
         }
     };
     let here = format!("/history/{}/{key}", kind.as_str());
+    let ancestors = place::ancestors(tx, place)?;
+    let path: Vec<_> = ancestors.iter().map(|place| place.id).collect();
+
     Ok(RevisablePageContext {
         kind,
         origin: RevisedPageRef { page, place, matter },
-        ancestors: place::ancestors(tx, place)?,
+        keeping_path: organisation.map_or(path.as_slice(), |one| one.list_keeping_places(&path)).to_vec(),
+        ancestors,
         title,
         back,
         here,

@@ -1,7 +1,8 @@
-//! The form that puts a value or a step right, and the second post's answer to it.
+//! The form that takes an older step back, and the second post's answer to any request.
 
 use super::load::RevisablePageContext;
-use app::correction::{Correctable, Scene};
+use super::{find_hint, name_revision};
+use app::correction::{OlderStep, Scene};
 use app::{Error, OrRefuse, Result};
 use askama::Template;
 use axum::http::StatusCode;
@@ -11,7 +12,7 @@ use civic::id::{ContributionId, RevisionId};
 use civic::people::notification::ActionOnBehalfKind;
 use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
-use civic::revision::mistake::{Mistake, MistakeInput};
+use civic::revision::mistake::Mistake;
 use civic::revision::{REASON_CHARS_MAX, RevisablePageKind, Revision, RevisionKind, RevisionRefusal};
 use civic::token::StrEnum;
 use store::{Tx, UnitOfWork};
@@ -24,27 +25,27 @@ struct MistakePage<'a> {
     layout: PageLayout,
     form: FormState,
     source: &'a RevisablePageContext,
-    mistake: Mistake,
+    title: String,
+    effect: String,
+    second_post: Option<StaffRole>,
     about: String,
     before: String,
     choices: Vec<(String, String)>,
     asked: Option<Revision>,
 }
 
-impl MistakePage<'_> {
-    fn describe_effect(&self) -> String {
-        self.layout.t(&format!("mistake-effect-{}", self.mistake.as_str()))
-    }
+fn describe_effect(mistake: Mistake, w: &app::Locale) -> String {
+    w.t(&format!("mistake-effect-{}", mistake.as_str()))
 }
 
-/// The same route also corrects texts and photos.
+/// The same route also corrects photos.
 pub(super) fn is_about_mistake(form: &FormState) -> bool {
     !form.value("request").is_empty() || form.value("item").rsplit('.').next().and_then(Mistake::parse).is_some()
 }
 
-fn get_item(tx: &mut Tx<'_>, scene: &Scene, kind: RevisablePageKind, form: &FormState) -> Result<Correctable> {
+fn get_item(tx: &mut Tx<'_>, scene: &Scene, kind: RevisablePageKind, form: &FormState) -> Result<OlderStep> {
     scene
-        .list(tx, kind)?
+        .list_steps(tx, kind)?
         .into_iter()
         .find(|one| form.has_value("item", &one.form_key()))
         .ok_or(RevisionRefusal::Outdated)
@@ -83,23 +84,25 @@ pub(super) async fn show_form(
         let item = ctx.read_transaction(move |tx| get_item(tx, &scene, kind, &typed)).await?;
         item.obstacle().map_or(Ok(()), |obstacle| Err(RevisionRefusal::Closed { obstacle })).refuse()?;
 
-        let choices =
-            item.choices.into_iter().filter(|name| *name != item.before).map(|name| (name.clone(), name)).collect();
         return Page(MistakePage {
+            title: layout.w.enum_label(item.mistake),
+            effect: describe_effect(item.mistake, &layout.w),
+            second_post: item.mistake.second_post(),
             layout,
             form,
             source,
-            mistake: item.mistake,
             about: item.about,
             before: item.before,
-            choices,
+            choices: Vec::new(),
             asked,
         })
         .render_with_status(status);
     };
 
     request.awaited_post().ok_or(RevisionRefusal::Outdated).refuse()?;
-    let mistake = request.mistake().ok_or(Error::NotFound)?;
+    let title = name_revision(&request, &layout.w);
+    let hint = request.typed_value().and_then(|value| find_hint(value, &layout.w));
+    let effect = request.mistake().map(|mistake| describe_effect(mistake, &layout.w)).or(hint).unwrap_or_default();
     let before = request.before.clone().unwrap_or_default();
     let still_fits = ctx
         .read_transaction(move |tx| match scene.check_request(tx, &request) {
@@ -115,7 +118,8 @@ pub(super) async fn show_form(
         .map(|(value, key)| (value.to_owned(), layout.t(key)))
         .collect();
     let about = if still_fits { String::new() } else { layout.t("refusal-revision-outdated") };
-    Page(MistakePage { layout, form, source, mistake, about, before, choices, asked }).render_with_status(status)
+    Page(MistakePage { layout, form, source, title, effect, second_post: None, about, before, choices, asked })
+        .render_with_status(status)
 }
 
 fn decide(
@@ -155,7 +159,7 @@ pub(super) async fn submit_form(
     mut form: FormState,
 ) -> Result<Response> {
     let (asked, role) = authorise(ctx, source, &form).await?;
-    let field = if asked.is_some() { "verdict" } else { "text" };
+    let field = if asked.is_some() { "verdict" } else { "reason" };
     let reason = if asked.is_some() {
         Some(String::new())
     } else {
@@ -174,14 +178,14 @@ pub(super) async fn submit_form(
             decide(uow, &own, &scene, asked.id, typed.value("verdict"))?
         } else {
             let item = get_item(uow.tx, &scene, kind, &typed)?;
-            scene.correct(uow, item, typed.value("text"), &reason)?
+            scene.take_back(uow, item, &reason)?
         };
 
         revision.matter.map(|id| uow.touch_matter_last_activity(id)).transpose()?;
         Ok(if revision.kind == RevisionKind::Corrected {
             format!("{history}?done=1")
         } else {
-            format!("{history}#changes")
+            format!("{history}?done={}", revision.kind.as_str())
         })
     })
     .await;

@@ -36,7 +36,6 @@ struct StepPage {
     request: Option<Revision>,
     /// Empty unless the reader answers the request.
     verdicts: Vec<(String, String)>,
-    obstacle: Option<String>,
 }
 
 #[derive(Template)]
@@ -140,7 +139,7 @@ async fn render_step(ctx: &RequestContext, id: StepId, form: FormState) -> Resul
 
     let kept = scene.kept.as_ref();
     let page = StepPage {
-        layout,
+        layout: layout.barring("undo", &scene.obstacle).leading_on("undo", build_edit_href(kept), "revision-edit"),
         form,
         id,
         when: kept.map(|kept| w.format_timestamp(&kept.step.at, &ctx.zone, &ctx.today)).unwrap_or_default(),
@@ -149,10 +148,15 @@ async fn render_step(ctx: &RequestContext, id: StepId, form: FormState) -> Resul
         typed: input.filter(|_| kept.is_some()).map(|input| list_typed(&input)).unwrap_or_default(),
         second_post: kept.and_then(|kept| kept.step.second_post),
         verdicts: verdicts.map(|(value, key)| (value.to_owned(), w.t(key))).collect(),
-        obstacle: scene.obstacle.as_ref().map(|obstacle| w.refusal_message(obstacle, &ctx.today)),
         request: scene.request.clone(),
     };
     Page(page).render_with_status(status)
+}
+
+/// After its way back has closed, a step's values can still be corrected.
+fn build_edit_href(kept: Option<&KeptStep>) -> String {
+    let landing = kept.and_then(|kept| kept.summary.landing.split(['?', '#']).next()).unwrap_or_default();
+    web::parts::revision::build_corrections_href(landing)
 }
 
 fn list_typed(input: &StepInput) -> Vec<String> {
@@ -216,13 +220,14 @@ fn answer_request(uow: &mut UnitOfWork<'_, '_>, ctx: &RequestContext, scene: &St
 
     let request = scene.request.as_ref().ok_or(StepRefusal::Closed).refuse()?;
     let answered = request.decide(ctx.account()?, verdict == "agree").refuse()?;
+    uow.update(&answered, AuditVerb::Confirm)?;
+
     if answered.kind == RevisionKind::Corrected {
         let kept = scene.require_open_step()?;
         let (taken, input) = take_back(uow, ctx, kept, request.reason.as_deref().unwrap_or_default())?;
         input.map(|input| uow.keep_input(kept, &taken, &input)).transpose()?;
     }
-
-    Ok(uow.update(&answered, AuditVerb::Confirm).map(drop)?)
+    Ok(())
 }
 
 /// Returns the old input once the step is taken back, if the user is its author.

@@ -4,12 +4,16 @@ use app::list_limits::truncate_to_page;
 use app::{Locale, Result};
 use askama::Template;
 use axum::response::Response;
-use civic::id::StepId;
-use civic::people::standing::StaffRole;
+use civic::id::{NeedId, PlaceId, StepId};
+use civic::lifecycle::matter::Matter;
+use civic::people::standing::{Action, StaffRole};
 use civic::record::{AuditVerb, EntityKind};
 use civic::revision::Revision;
 use civic::token::StrEnum;
+use std::collections::BTreeMap;
+use store::lifecycle::privacy;
 use store::step::{KeptStep, StepLine, StepSummary};
+use store::{RowWithExtraColumn, Tx};
 use web::{FormState, ListItemLinkView, Page, PageLayout, RequestContext, staff_role_label};
 
 const STEPS_PER_PAGE: u32 = 20;
@@ -29,6 +33,8 @@ struct StepsPage {
     first: Option<String>,
     next: Option<String>,
     taken_back: Vec<TakenBackView>,
+    /// For a township: what left public view in its villages.
+    made_private: Vec<ListItemLinkView>,
     ways: Vec<String>,
 }
 
@@ -75,6 +81,27 @@ fn find_title(summary: &StepSummary) -> &str {
     titles.find(|title| !title.is_empty()).unwrap_or_default()
 }
 
+/// A private need has no title, so its first words tell its step apart. Each comes with its need and that need's places.
+fn quote_private_needs(
+    tx: &mut Tx<'_>,
+    steps: &[KeptStep],
+    ctx: &RequestContext,
+) -> Result<BTreeMap<StepId, (NeedId, Vec<PlaceId>, String)>> {
+    let mut excerpts = BTreeMap::new();
+
+    for kept in steps.iter().filter(|kept| find_title(&kept.summary).is_empty()) {
+        let address = kept.summary.landing.split(['?', '#']).next().unwrap_or_default();
+        let Some(id) = address.strip_prefix("/needs/").and_then(NeedId::parse) else { continue };
+        let need = tx.get(id)?;
+        let path = store::people::place::ancestor_ids(tx, need.place)?;
+
+        let words =
+            need.text_excerpt().filter(|_| !need.is_confidential() && ctx.is_allowed(Action::HandleNeeds, &path));
+        excerpts.extend(words.map(|words| (kept.step.id, (id, path, words))));
+    }
+    Ok(excerpts)
+}
+
 pub(super) fn build_step_link(kept: &KeptStep, title: &str, ctx: &RequestContext) -> ListItemLinkView {
     let w = ctx.locale();
 
@@ -98,6 +125,22 @@ fn build_taken_back_view(revision: Revision, ctx: &RequestContext) -> TakenBackV
     }
 }
 
+/// A committee may take a matter that it typed out of public view, so the level above sees each such matter.
+async fn list_made_private(ctx: &RequestContext) -> Result<Vec<ListItemLinkView>> {
+    let Some(office) = ctx.list_bodies().into_iter().find(|body| body.role == StaffRole::Township) else {
+        return Ok(Vec::new());
+    };
+    let read = ctx.read_transaction(move |tx| Ok(privacy::list_by_township(tx, office.id.into(), STEPS_PER_PAGE)?));
+
+    let w = ctx.locale();
+    let describe = |RowWithExtraColumn(matter, place): RowWithExtraColumn<Matter, String>| ListItemLinkView {
+        href: String::new(),
+        text: w.join_list(&[&place, &app::lifecycle::matter::format_status(matter.status, &w)]),
+        name: matter.private_number.map(|number| number.to_string()).unwrap_or_default(),
+    };
+    Ok(read.await?.into_iter().map(describe).collect())
+}
+
 pub(super) async fn show_steps(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise_any_body()?;
     render_steps(&ctx, &asked, Vec::new()).await
@@ -109,7 +152,9 @@ pub(super) async fn render_steps(ctx: &RequestContext, asked: &FormState, ways: 
     let before = StepId::parse(asked.value("before"));
     let now = ctx.now;
 
-    let (mut steps, taken_back) = ctx
+    let reader = ctx.clone();
+
+    let (mut steps, taken_back, excerpts) = ctx
         .read_transaction(move |tx| {
             let mut steps = Vec::new();
             for body in &bodies {
@@ -119,7 +164,8 @@ pub(super) async fn render_steps(ctx: &RequestContext, asked: &FormState, ways: 
             let seat = bodies.iter().find(|body| matches!(body.role, StaffRole::Committee | StaffRole::Supervision));
             let taken_back =
                 seat.map(|body| store::revision::list_taken_back(tx, body.id.into(), STEPS_PER_PAGE)).transpose()?;
-            Ok((steps, taken_back.unwrap_or_default()))
+            let excerpts = quote_private_needs(tx, &steps, &reader)?;
+            Ok((steps, taken_back.unwrap_or_default(), excerpts))
         })
         .await?;
 
@@ -127,13 +173,25 @@ pub(super) async fn render_steps(ctx: &RequestContext, asked: &FormState, ways: 
     steps.dedup_by_key(|kept| kept.step.id);
     let has_more = truncate_to_page(&mut steps, STEPS_PER_PAGE);
 
+    for (need, path, _) in excerpts.values() {
+        ctx.log_staff_access_to_names(Action::HandleNeeds, path, [need.uuid()]);
+    }
+    let link = |kept: &KeptStep| {
+        build_step_link(
+            kept,
+            excerpts.get(&kept.step.id).map_or_else(|| find_title(&kept.summary), |(.., words)| words),
+            ctx,
+        )
+    };
+
     let page = StepsPage {
         layout: PageLayout::new(ctx),
         is_done: asked.has_value("done", "1"),
         first: before.map(|_| "/steps".to_owned()),
         next: steps.last().filter(|_| has_more).map(|last| format!("/steps?before={}", last.step.id)),
-        steps: steps.iter().map(|kept| build_step_link(kept, find_title(&kept.summary), ctx)).collect(),
+        steps: steps.iter().map(link).collect(),
         taken_back: taken_back.into_iter().map(|revision| build_taken_back_view(revision, ctx)).collect(),
+        made_private: list_made_private(ctx).await?,
         ways,
     };
     Page(page).render_ok()

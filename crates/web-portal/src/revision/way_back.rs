@@ -16,7 +16,7 @@ pub(super) fn format_request_href(asked: &Revision) -> Option<String> {
         return Some(format!("/steps/{}", asked.page));
     }
 
-    Some(format!("/history/{}/{}/correct?request={}", asked.mistake()?.page().as_str(), asked.page, asked.id))
+    Some(format!("/history/{}/{}/correct?request={}", asked.find_page_kind()?.as_str(), asked.page, asked.id))
 }
 
 fn get_page(tx: &mut Tx<'_>, path: &str) -> Result<(RevisablePageKind, String)> {

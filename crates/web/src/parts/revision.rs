@@ -36,10 +36,15 @@ pub(crate) fn find_way_back_href(ctx: &RequestContext) -> Option<String> {
 
     let may = |action, role| roles_permitted_for_action(action).contains(&role);
     let mut roles = ctx.signed.as_ref()?.standings.iter().map(|post| post.role);
-    let corrects = roles.any(|role| may(Action::Revise, role) && may(kind.required_action(), role));
+    let corrects =
+        roles.any(|role| may(Action::Revise, role) && kind.list_correcting_actions().any(|action| may(action, role)));
 
-    let from: String = form_urlencoded::byte_serialize(ctx.path.as_bytes()).collect();
-    (shows_thing && corrects).then(|| format!("/history?from={from}"))
+    (shows_thing && corrects).then(|| build_corrections_href(&ctx.path))
+}
+
+/// The page that corrects the thing at `path`.
+pub fn build_corrections_href(path: &str) -> String {
+    format!("/history?from={}", form_urlencoded::byte_serialize(path.as_bytes()).collect::<String>())
 }
 
 /// A row that was made, changed and put back has at least this version.

@@ -2,6 +2,7 @@
 
 use crate::page::{Form, Page, Visitor};
 use crate::resolution::committee;
+use crate::revision::{edit, name_field, open_edit_form};
 use crate::town::{Town, on_both};
 use crate::wind_up::{Works, list_tasks, take_task, uphold};
 use crate::{bill, cash, levy, need, need_work, promise};
@@ -159,7 +160,7 @@ fn triage_and_answers_are_taken_back_with_their_deadline() {
 
         let hamlet = town.hamlet_2;
         let right = town.read(move |tx| tx.get(hamlet));
-        slip(&who, &page, "塆组").set("text", &right.name).send().is(303);
+        edit(&who, &page, "塆组", &right.name).send().is(303);
         town.visitor().get(&format!("/p/{}/matters", right.code)).says("清沟");
         town.visitor().get("/p/429990101201-H01/matters").hides("清沟");
         assert_eq!(town.verify().problems, []);
@@ -218,15 +219,15 @@ fn a_corrected_day_neither_shortens_a_posting_nor_hides_lateness() {
         let day = |days| posted.plus_days(days).to_string();
         town.wait_minutes(2 * 24 * 60);
 
-        slip(&who, &posting, "贴出").set("text", &day(-30)).send().is(422);
-        slip(&who, &posting, "贴出").set("text", &day(1)).send().is(422);
-        slip(&who, &posting, "贴出").set("text", &day(0)).send().is(303);
+        edit(&who, &posting, "贴出", &day(-30)).send().is(422);
+        edit(&who, &posting, "贴出", &day(1)).send().is(422);
+        edit(&who, &posting, "贴出", &day(0)).send().is(303);
         let second = last_day();
         assert!(second > first);
 
-        for what in ["期限", "生效的日期"] {
-            slip(&who, &resolution, what).set("text", "2020-01-01").send().is(422);
-            slip(&who, &resolution, what).set("text", &day(3)).send().is(303);
+        for what in ["期限", "生效日期"] {
+            edit(&who, &resolution, what, "2020-01-01").send().is(422);
+            edit(&who, &resolution, what, &day(3)).send().is(303);
             agree(town, Supervision);
         }
         assert_eq!(last_day(), second.plus_days(2));
@@ -234,7 +235,7 @@ fn a_corrected_day_neither_shortens_a_posting_nor_hides_lateness() {
         assert!(read_states(town).contains(&(format!("promise open{}", day(3)),)));
 
         town.wait_minutes(2 * 24 * 60);
-        slip(&who, &resolution, "期限").set("text", &day(30)).send().is(422).shows("refusal-revision-hides-lateness");
+        edit(&who, &resolution, "期限", &day(30)).send().is(422).shows("refusal-revision-hides-lateness");
 
         town.wait_minutes(20 * 24 * 60);
         let form = committee(town).get(&format!("{posting}/correct")).form_ending("/correct");
@@ -272,26 +273,26 @@ fn corrected_figures_pass_their_own_rules_again() {
             .is(303);
         works.form("procedure", "/sign").set("retention", "300").set("months", "12").send().is(303);
 
-        slip(who, &works.path, "合同价").set("text", "100001").send().is(422);
-        slip(who, &works.path, "质保金").set("text", "3001").send().is(422).says("最多3,000元");
-        slip(who, &works.path, "质保金").set("text", "3000").send().is(303);
+        edit(who, &works.path, "合同价", "100001").send().is(422);
+        edit(who, &works.path, "质保金", "3001").send().is(422).says("最多3,000元");
+        edit(who, &works.path, "质保金", "3000").send().is(303);
         agree(town, Supervision);
         town.visitor().get(&format!("{}/procedure", works.path)).says("3,000元");
 
         let order = crate::upkeep::ordered(town, who, &format!("{}/work-order", crate::manage::old(town).1), "换盖板");
         who.get(&order).form_ending("/done").set("result", "换好了").set("cost", "1800").send().is(303);
-        slip(who, &order, "花的钱").set("text", "50000").send().is(422);
-        slip(who, &order, "花的钱").set("text", "180").send().is(303);
+        edit(who, &order, "支出", "50000").send().is(422);
+        edit(who, &order, "支出", "180").send().is(303);
         agree(town, Supervision);
         town.visitor().get(&order).says("180元");
 
         works.begin();
         let note = crate::works::laid(town, &works.path);
         town.at("2026-05-08 9:00");
-        let day =
-            who.get(&format!("/history{note}")).click("施工的日期").form_ending("/correct").set("reason", "记岔了");
-        day.clone().set("text", "2026-05-09").send().is(422);
-        day.set("text", "2026-05-07").send().is(303);
+        let form = who.get(&format!("/history{note}/edit")).form_ending("/edit").set("reason", "记岔了");
+        let day = name_field(&form, "施工日期");
+        form.clone().set(&day, "2026-05-09").send().is(422);
+        form.set(&day, "2026-05-07").send().is(303);
         town.visitor().get(&format!("{}/works", works.path)).says("5月7日");
     });
 }
@@ -305,8 +306,8 @@ fn a_voucher_number_and_a_hasty_agreement_are_put_right_by_their_own_posts() {
         bill::handed(&committee(town), cash);
         bill::step(&township, &page, "take").set("voucher", "记字第12号").send().is(303);
 
-        committee(town).get(&page).omits("cash-reverse-title");
-        slip(&township, &page, "凭证号").set("text", "记字第21号").send().is(303);
+        assert!(!open_edit_form(&committee(town), &page).page.html().contains("记字第12号"));
+        edit(&township, &page, "凭证号", "记字第21号").send().is(303);
         township.get(&page).says("记字第21号");
 
         town.at("2026-05-02 9:00");
@@ -371,7 +372,7 @@ fn a_follower_hears_once_of_a_correction_and_never_of_a_mere_request() {
             town.messages().iter().filter(|one| one.to == "13800001234" && one.text.contains("有更正")).count()
         };
 
-        slip(&who, &resolution, "生效的日期").set("text", &town.today().plus_days(9).to_string()).send().is(303);
+        edit(&who, &resolution, "生效日期", &town.today().plus_days(9).to_string()).send().is(303);
         assert_eq!(count_next_day(), 0);
 
         agree(town, Supervision);

@@ -41,9 +41,9 @@ fn a_result_or_title_about_hardship_is_public_only_after_its_second_reading() {
 fn a_correction_brings_no_hardship_into_a_title() {
     on_both(|town| {
         let page = format!("/m/{}", town.public_matter(town.village, "修屋顶"));
-        let correction = crate::revision::correction(&committee(town), &page, "事项：标题");
+        let correction = crate::revision::edit(&committee(town), &page, "事项：标题", "给五保户修屋顶");
 
-        correction.set("text", "给五保户修屋顶").send().is(422).shows("harm-hardship");
+        correction.send().is(422).shows("harm-hardship");
     });
 }
 

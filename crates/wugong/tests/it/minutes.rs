@@ -199,7 +199,8 @@ fn ballots_bear_the_last_amendment_even_if_an_earlier_one_is_recounted() {
             keeper.get(&sheet).ok().says("每户500元").hides("每户200元");
         }
         keeper.get(&format!("{meeting}/notes")).ok().form_ending("/point").set("point", "管子埋深些").send().is(303);
-        keeper.get(&meeting.replace("/meetings/", "/history/talk/")).ok().says("管子埋深些");
+        let history = keeper.get(&meeting.replace("/meetings/", "/history/talk/")).ok();
+        assert!(history.open("/history/{kind}/{key}/edit").ok().html().contains("管子埋深些"));
     });
 }
 

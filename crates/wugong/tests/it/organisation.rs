@@ -1,6 +1,7 @@
 //! Organisations: a register by place and kind, what they do in numbers, and how far associations are where they should be.
 
 use crate::page::{Page, Visitor};
+use crate::revision::{edit, name_field};
 use crate::town::{Town, on_both};
 use civic::people::standing::StaffRole;
 
@@ -88,9 +89,11 @@ fn an_organisation_goes_along_its_life_and_says_since_when() {
         keep.form_ending("/move").forge("state", "running").send().is(422).shows("refusal-organisation-out-of-order");
         move_on(&committee, &page, "established", "2026-04-13").is(422).says("还没到");
         move_on(&committee, &page, "established", "2026-04-12").is(303);
-        let change = committee.get(&format!("{page}/keep")).ok().form_ending("/change");
-        change.clone().set("name", "").send().is(422);
-        change.set("name", "帮一把志愿队").set("contact", "村部").send().is(303).follow().ok().says("帮一把志愿队");
+        edit(&committee, &page, "名称", "").send().is(422);
+        let change = edit(&committee, &page, "名称", "帮一把志愿队");
+        let contact = name_field(&change, "联系方式");
+        change.set(&contact, "村部").send().is(303);
+        town.visitor().get(&page).ok().says("帮一把志愿队").says("村部");
         move_on(&committee, &page, "dissolved", "2026-04-12").is(303);
         committee.get(&format!("{page}/keep")).ok().shows("organisation-move-none");
         town.visitor().get("/organisations").ok().hides("帮一把");
@@ -230,7 +233,7 @@ fn an_organisation_is_registered_once_in_its_place() {
         let again = office.get("/organisations/new").ok().form("/organisations/new").set("at", "429990101000");
         again.set("kind", "chamber").set("name", "官桥镇商会").send().is(422).shows("refusal-organisation-name-taken");
 
-        let rename = office.get(&format!("{other}/keep")).ok().form_ending("/change").set("name", "官桥镇商会");
+        let rename = edit(&office, &other, "名称", "官桥镇商会");
         rename.send().is(422).shows("refusal-organisation-name-taken");
     });
 }

@@ -19,6 +19,36 @@ pub fn correction(who: &Visitor, page: &str, item: &str) -> Form {
     history(who, page).click(item).ok().form_ending("/correct").set("reason", "抄错了")
 }
 
+pub fn open_edit_form(who: &Visitor, page: &str) -> Form {
+    history(who, page).open("/history/{kind}/{key}/edit").ok().form_ending("/edit").set("reason", "抄错了")
+}
+
+/// The name of the first field whose label or value holds `words`.
+#[track_caller]
+pub fn name_field(form: &Form, words: &str) -> String {
+    let html = form.page.html();
+    let read_label = |name: &str| {
+        let (_, rest) = html.split_once(&format!("<label for=\"f-{name}\">"))?;
+        rest.split("</label>").next()
+    };
+    let is_meant =
+        |name: &&str| [read_label(name), form.value(name)].into_iter().flatten().any(|text| text.contains(words));
+
+    form.asks()
+        .into_iter()
+        .find(is_meant)
+        .unwrap_or_else(|| panic!("no field {words}: {}", form.page.text()))
+        .to_owned()
+}
+
+/// The form 修改 of a page, with one field changed.
+#[track_caller]
+pub fn edit(who: &Visitor, page: &str, field: &str, value: &str) -> Form {
+    let form = open_edit_form(who, page);
+    let name = name_field(&form, field);
+    form.set(&name, value)
+}
+
 /// An answered need: the committee, the need and its matter's page.
 fn answered(town: &Town) -> (Visitor, Need, String) {
     let who = town.staff(StaffRole::Committee, town.village);
@@ -31,20 +61,23 @@ fn answered(town: &Town) -> (Visitor, Need, String) {
 /// Corrects each of the `texts` that a page offers, and finds it on the page and in the history.
 fn correct_all(town: &Town, who: &Visitor, page: &str, texts: usize) {
     town.visitor().get(page).ok().omits("revision-link-read").omits("revision-link-write");
-    let links = history(who, page).links("：");
-    let forms =
-        links.iter().filter(|href| href.contains("?item=")).map(|href| who.get(href).ok().form_ending("/correct"));
-    let forms: Vec<Form> = forms.filter(|form| form.value("text").is_some()).collect();
-    assert!(forms.len() >= texts, "{page}: {}", forms.len());
-    for (n, form) in forms.into_iter().enumerate() {
+    let opened = open_edit_form(who, page);
+    let names: Vec<_> =
+        opened.typed().into_iter().filter(|name| !name.starts_with("value_") && *name != "reason").collect();
+    assert!(names.len() >= texts, "{page}: {}", names.len());
+    for (n, name) in names.into_iter().enumerate() {
         let mark = format!("Q{n}Q");
-        let form = form.set("text", &mark).set("reason", "抄错了");
+        let form = open_edit_form(who, page).set(name, &mark);
         assert_eq!(form.send().is(303).location(), form.send().is(303).location());
         let read = town.visitor().get(page).ok();
         // Only the dossier says whom a topic affects.
-        assert!(read.text().contains(&mark) || form.page.text().contains("涉及范围"), "{page} lacks {mark}");
+        assert!(
+            read.text().contains(&mark) || form.page.html().contains(&format!("{name}\">议题：涉及范围")),
+            "{page} lacks {mark}"
+        );
         let shown = read.open("/history/{kind}/{key}").ok().says("抄错了").omits("revision-choose");
-        assert_eq!(shown.html().matches(&format!("<ins>{mark}</ins>")).count(), 1, "{page}");
+        let count = |after: String| shown.html().matches(&after).count();
+        assert_eq!(count(format!("<ins>{mark}</ins>")) + count(format!("→ {mark}")), 1, "{page}");
     }
     assert_eq!(town.verify().problems, []);
 }
@@ -58,7 +91,7 @@ fn every_text_of_a_matter_and_a_talk_is_corrected() {
         correct_all(town, &who, &page, 16);
         correct_all(town, &who, &topic::hold_talk(&who, &page[3..]), 2);
         for title in ["一", "二", "三"] {
-            correction(&who, &page, "事项：标题").set("text", title).send().is(303);
+            edit(&who, &page, "事项：标题", title).send().is(303);
         }
         history(&town.staff(StaffRole::Committee, town.village), &page)
             .hides("石桥清淤")
@@ -83,26 +116,26 @@ fn every_text_of_a_project_a_diary_an_announcement_and_a_facility_is_corrected()
 fn search_follows_a_correction_and_a_bad_one_is_refused() {
     on_both(|town| {
         let (who, _, page) = answered(town);
-        let form = || correction(&who, &page, "事项：标题");
+        let form = || open_edit_form(&who, &page);
+        let title = &name_field(&form(), "事项：标题");
         form().send().is(422).shows("refusal-revision-same");
         let wrong = form()
-            .set("text", &"桥".repeat(41))
+            .set(title, &"桥".repeat(41))
             .set("reason", "")
             .send()
             .is(422)
             .says("最多40个字")
             .says("请填写这一项");
-        assert_eq!(wrong.form_ending("/correct").value("text").unwrap(), "桥".repeat(41));
-        form().set("text", "打13700002222").send().is(422);
-        form().set("text", "涵洞").set("reason", "打13700002222").send().is(422);
-        form().forge("item", "none").send().is(404);
+        assert_eq!(wrong.form_ending("/edit").value(title).unwrap(), "桥".repeat(41));
+        form().set(title, "打13700002222").send().is(422);
+        form().set(title, "涵洞").set("reason", "打13700002222").send().is(422);
         for other in
             [town.staff(StaffRole::Facilitator, town.village), town.staff(StaffRole::Committee, town.village_2)]
         {
             other.get(&form().action).is(403);
         }
         history(&who, &page).shows("revision-none");
-        form().set("text", "涵洞疏通").send().follow().shows("revision-done");
+        form().set(title, "涵洞疏通").send().follow().shows("revision-done");
         town.visitor().get("/search?q=涵洞").ok().says("疏通");
         assert!(!town.visitor().get("/search?q=石桥").ok().html().contains(&page));
     });
@@ -112,7 +145,7 @@ fn search_follows_a_correction_and_a_bad_one_is_refused() {
 fn the_history_masks_names_can_be_taken_down_and_goes_with_an_erasure() {
     on_both(|town| {
         let (who, one, page) = answered(town);
-        correction(&who, &page, "事项：标题").set("text", "涵洞疏通").send().is(303);
+        edit(&who, &page, "事项：标题", "涵洞疏通").send().is(303);
         harm_pillory::request(&town.visitor(), &history(&who, &page).path, "石桥清淤");
         harm_pillory::grant(&town.staff(StaffRole::Township, town.township));
         history(&who, &page).says("此句已撤下").hides("石桥");
@@ -120,9 +153,9 @@ fn the_history_masks_names_can_be_taken_down_and_goes_with_an_erasure() {
         // The name passed the check, because its bearer came onto the roll later.
         let notice = announcement::announce(&who, "429990101201", "葛长山门口停水");
         town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), "葛长山");
-        correction(&who, &notice, "通知：").set("text", "西巷停水").send().follow().says("门口").hides("长山");
+        edit(&who, &notice, "通知：", "西巷停水").send().follow().says("门口").hides("长山");
 
-        correction(&who, &page, "反映：公开的内容").set("text", "Q").send().follow().says("桥下的沟堵了");
+        edit(&who, &page, "反映：公开的内容", "Q").send().follow().says("桥下的沟堵了");
         let id = one.id;
         town.deed(move |deed| {
             let one = deed.get(id)?;
@@ -151,7 +184,7 @@ fn wording_that_went_to_a_vote_stays() {
         crate::meeting::lane(town, 3);
         let (who, number) = crate::meeting::topic(town);
         let page = format!("/m/{number}");
-        let early = ["议题：议题名称", topic::OPTIONS[0][0]].map(|item| correction(&who, &page, item).set("text", "Q"));
+        let early = ["议题：议题名称", topic::OPTIONS[0][0]].map(|item| edit(&who, &page, item, "Q"));
         let called = crate::meeting::call_form(&who, &number, "2026-04-01", "2026-04-05").tick("on_paper", "1").send();
         let meeting = crate::meeting::address(&called);
         who.get(&format!("{meeting}/roll"))
@@ -169,11 +202,13 @@ fn wording_that_went_to_a_vote_stays() {
         let put = motion_form(&who, &meeting, "construction");
         put.set("option", &options[0].id.to_string()).set("text", "照第一种办法修").send().is(303);
         for form in early {
-            form.send().is(422).shows("refusal-revision-voted");
+            form.send().is(422).shows("obstacle-voted");
         }
         who.get(&format!("{page}/prepare")).shows("refusal-revision-voted");
         topic.set("title", "Q").send().is(422).shows("refusal-revision-voted");
-        history(&who, &page).shows("revision-none").says("事项：标题").omits("idea-became").hides("议题：");
+        let locked =
+            history(&who, &page).shows("revision-none").open("/history/{kind}/{key}/edit").shows("obstacle-voted");
+        assert!(locked.form_ending("/edit").sent().iter().all(|(_, value)| *value != topic::OPTIONS[0][0]));
     });
 }
 
@@ -231,7 +266,7 @@ fn a_promise_follows_its_matters_corrected_title_and_its_report_is_corrected() {
         correct_all(town, &who, &page, 1);
         correction(&who, &page, "第1张照片").set("how", "withdrawn").send().is(303);
         who.get(&format!("{page}/photo")).is(404);
-        correction(&who, &who.get(&page).links("巷口的坑")[0], "标题").set("text", "西巷口的坑").send().is(303);
+        edit(&who, &who.get(&page).links("巷口的坑")[0], "标题", "西巷口的坑").send().is(303);
         town.visitor().get(&page).says("西巷口的坑").hides("两车");
         assert!(town.visitor().get(&format!("/api/v1{page}")).ok().html().contains(r#""what":"西巷口的坑""#));
         assert_eq!(town.verify().problems, []);

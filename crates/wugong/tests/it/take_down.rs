@@ -49,7 +49,7 @@ fn a_sentence_leaves_the_history_that_masked_its_name() {
         let [corrected, other] = ["葛长山门口乱堆秸秆", "葛长山门口乱堆秸秆。请绕行"]
             .map(|title| announcement::announce(&who, "429990101201", title));
         town.villager(town.hamlet, town.household(town.hamlet, "西巷3号"), "葛长山");
-        let history = revision::correction(&who, &corrected, "通知：").set("text", "西巷清路").send().follow();
+        let history = revision::edit(&who, &corrected, "通知：", "西巷清路").send().follow();
         let history = history.says("乱堆秸秆").hides("长山").path;
         take_down(town, &other, "葛长山门口");
         town.visitor().get(&history).ok().says(REMOVED);

@@ -62,6 +62,7 @@ const PRIVATE_TEXT_FIELDS_BY_TEMPLATE: &[(&str, &str)] = &[
 
 /// Fields whose name a template computes: the template, the expression, and the names that it stands for.
 const COMPUTED: &[(&str, &str, &str)] = &[
+    ("revision/edit", "row.name.as_str()", "text_1"),
     ("programme/programme/new", "due_field.as_str()", "due-0"),
     ("programme/programme/new", "funding_field.as_str()", "funding-0"),
     ("build/acceptance/new", "row.quantity", "quantity-1"),

@@ -47,6 +47,15 @@ pub struct VoteCountInput {
     pub dissent: Option<String>,
 }
 
+impl VoteCountInput {
+    pub fn check_tellers(&self) -> Result<(), MotionRefusal> {
+        if self.teller.trim().is_empty() || self.scrutineer.trim().is_empty() {
+            return Err(MotionRefusal::NoTellers);
+        }
+        if crate::text::looks_same(&self.teller, &self.scrutineer) { Err(MotionRefusal::SameTeller) } else { Ok(()) }
+    }
+}
+
 /// One vote count of a motion. A recount adds a new one and keeps the old.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MotionVoteCount {
@@ -222,12 +231,7 @@ fn validate_vote_count(
     if !secret && tally.invalid.units > 0 {
         return Err(MotionRefusal::NoBallots);
     }
-    if counting.teller.trim().is_empty() || counting.scrutineer.trim().is_empty() {
-        return Err(MotionRefusal::NoTellers);
-    }
-    if crate::text::looks_same(&counting.teller, &counting.scrutineer) {
-        return Err(MotionRefusal::SameTeller);
-    }
+    counting.check_tellers()?;
     let (entered, most) = (tally.total_cast(), facts.there.minus(facts.recused));
     if entered.units > most.units {
         return Err(MotionRefusal::MoreThanThere {

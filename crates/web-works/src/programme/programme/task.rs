@@ -7,57 +7,17 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use civic::id::{OrganisationId, PlaceId};
-use civic::people::doer::Doer;
-use civic::people::place::{Place, PlaceLevel};
 use civic::programme::work_plan::{self as work_plan_law, Deadline, NamedOwner, TaskForm, TaskOwner};
 use civic::record::AuditVerb;
 use civic::stage::Stage;
 use civic::time::Day;
 use civic::token::StrEnum;
-use std::collections::{BTreeMap, BTreeSet};
-use store::Tx;
-use store::people::{organisation, place};
 use store::programme::work_plan;
 use web::{FormState, Page, PageLayout, RequestContext, idempotent_write};
 
-const REGISTER_ROWS_MAX: u32 = 20_000;
-
-/// Lists the organisations and offices at and below a place. Each has a name of its own.
-pub(super) fn list_owners(tx: &mut Tx<'_>, within: PlaceId, today: Day) -> Result<Vec<NamedOwner>> {
-    let places: BTreeMap<_, _> = place::list_all_including_ended(tx)?.into_iter().map(|one| (one.id, one)).collect();
-    let register = organisation::list(tx, within, None, None, None, REGISTER_ROWS_MAX)?;
-    let parents: BTreeSet<_> =
-        register.iter().filter(|one| one.organisation.branch).filter_map(|one| one.organisation.parent).collect();
-
-    let mut all = Vec::new();
-    let mut add = |doer, has_members, name: &str, at: &Place| {
-        for is_for_each in [false, true].into_iter().filter(|each| !each || has_members) {
-            all.push(NamedOwner::new(TaskOwner { doer, is_for_each }, name, at.clone()));
-        }
-    };
-
-    let own = tx.get(within)?;
-    add(Doer::Office(within), own.kind.level() == PlaceLevel::County, &own.name, &own);
-    for one in register.iter().map(|listed| &listed.organisation) {
-        add(Doer::Organisation(one.id), parents.contains(&one.id), &one.name, places.get(&one.place).unwrap_or(&own));
-    }
-    for below in place::list_places_below(tx, within, today)? {
-        add(Doer::Office(below.id), false, &below.name, &below);
-    }
-
-    let mut uses = BTreeMap::<String, usize>::new();
-    all.iter().for_each(|one| *uses.entry(one.name.clone()).or_default() += 1);
-    for one in all.iter_mut().filter(|one| uses.get(&one.name) > Some(&1)) {
-        let above = one.place.parent.and_then(|id| places.get(&id)).map_or("", |place| &place.name);
-        let seat = if one.name == one.place.name { "" } else { &one.place.name };
-        one.name = format!("{}（{above}{seat}）", one.name);
-    }
-    Ok(all)
-}
-
 pub(super) async fn load_owners(ctx: &RequestContext, within: PlaceId) -> Result<Vec<NamedOwner>> {
     let today = ctx.today;
-    ctx.read_transaction(move |tx| list_owners(tx, within, today)).await
+    ctx.read_transaction(move |tx| Ok(work_plan::list_owners(tx, within, today)?)).await
 }
 
 /// Says who does a task that is not saved yet.
