@@ -79,10 +79,16 @@ pub(crate) struct Journal {
     pub(super) entries: usize,
     pub(super) matters: BTreeSet<Uuid>,
     pub(super) is_roll_import: bool,
+    /// The page and the form of a step that began in the middle of its write.
+    pub(super) addresses: Option<(String, String)>,
     recorded: BTreeSet<EntityRef>,
 }
 
 impl Journal {
+    pub(super) fn after_entries(entries: usize, addresses: (String, String)) -> Self {
+        Self { entries, addresses: Some(addresses), ..Self::default() }
+    }
+
     fn find_policy(&self, table: &str) -> TablePolicy {
         match find_table_policy(table) {
             TablePolicy::Roll if self.is_roll_import => TablePolicy::Copied,

@@ -111,6 +111,13 @@ impl UnitOfWork<'_, '_> {
         self.tx.journal = Some(Journal::default());
     }
 
+    /// Begins the step anew, so that what is written already stays when it is taken back. The step then belongs to the
+    /// page `landing`, and its input reopens the form that posts to `address`.
+    pub fn restart_step(&mut self, landing: String, address: String) {
+        let entries = self.written_audit_entries().len();
+        self.tx.journal = Some(Journal::after_entries(entries, (landing, address)));
+    }
+
     /// Returns whether the step can be taken back. A final one leaves no copies.
     pub fn keep_step(&mut self, step: &Step, landing: &str, input: &StepInput) -> Result<bool> {
         let entries = self.written_audit_entries().len();
@@ -135,9 +142,11 @@ impl UnitOfWork<'_, '_> {
         self.tx.named_ids.extend(books.map(|(_, id)| id));
         self.tx.close_steps()?;
 
+        let (landing, address) =
+            journal.addresses.take().unwrap_or_else(|| (landing.to_owned(), input.address.clone()));
         // An import is one line, and its table stays nowhere: it names children and days of birth.
-        let no_input = StepInput { address: input.address.clone(), fields: Vec::new() };
-        let input = if journal.is_roll_import { &no_input } else { input };
+        let input =
+            &StepInput { address, fields: if journal.is_roll_import { Vec::new() } else { input.fields.clone() } };
         if journal.is_roll_import {
             journal.lines.truncate(1);
         }
@@ -147,19 +156,21 @@ impl UnitOfWork<'_, '_> {
         }
         journal.copies.digest = rows::compute_digest(&rows);
 
-        let summary = StepSummary { lines: journal.lines, landing: landing.to_owned(), is_taken_back: false };
+        let summary = StepSummary { lines: journal.lines, landing, is_taken_back: false };
         insert(self.tx, step, &summary, &journal.copies, input)?;
         insert_names(self.tx, step, names)?;
         Ok(true)
     }
 
-    /// The author is away when a second post agrees, so her input waits for her under a new id. No copy stays.
+    /// The author is away when a second post agrees, so her input waits for her under a new id. No copy stays. It goes once
+    /// she or anybody else has written there again, so call it after this write's last change.
     pub fn keep_input(&mut self, kept: &KeptStep, taken: &TakenBack, input: &StepInput) -> Result<()> {
         let step = Step { id: self.new_id(), is_personal: true, ..kept.step.clone() };
         let summary = StepSummary { is_taken_back: true, ..kept.summary.clone() };
 
+        self.tx.close_steps()?;
         insert(self.tx, &step, &summary, &Copies::default(), input)?;
-        insert_names(self.tx, &step, taken.named.iter().map(|id| (*id, false)).collect())
+        insert_names(self.tx, &step, taken.named.iter().map(|id| (*id, taken.watched.contains(id))).collect())
     }
 }
 

@@ -16,6 +16,22 @@ use uuid::Uuid;
 
 type EntityWrite = fn(&mut UnitOfWork<'_, '_>, Uuid) -> Result<()>;
 
+/// Call it before the row is deleted.
+fn record_striking<K: Entity>(uow: &mut UnitOfWork<'_, '_>, struck: &K) -> Result<()> {
+    wait::delete_pending_tasks(uow.tx, struck.noun_id())?;
+    search::remove_entity_from_search_index(uow.tx, K::NOUN, struck.noun_id())?;
+    uow.write_audit_entry(struck, AuditVerb::Strike)
+}
+
+impl UnitOfWork<'_, '_> {
+    /// Deletes a row that never took effect, and that nothing refers to. Its record entries stay.
+    pub fn strike<K: Entity>(&mut self, struck: &K) -> Result<()> {
+        record_striking(self, struck)?;
+        get_table(K::TABLE)?.put_row(self.tx, &vec![Some(struck.noun_id().to_string())], None)?;
+        struck.cascade(self, AuditVerb::Strike)
+    }
+}
+
 /// The parts of taking back that need the entity's type.
 struct EntityWriter {
     table: &'static str,
@@ -30,9 +46,7 @@ impl EntityWriter {
             table: K::TABLE,
             strike: |uow, id| {
                 let struck: K = entity::load_by_id(uow.tx, id.into())?;
-                wait::delete_pending_tasks(uow.tx, id)?;
-                search::remove_entity_from_search_index(uow.tx, K::NOUN, id)?;
-                uow.write_audit_entry(&struck, AuditVerb::Strike)
+                record_striking(uow, &struck)
             },
             record: |uow, id| {
                 let restored: K = entity::load_by_id(uow.tx, id.into())?;
@@ -55,6 +69,8 @@ pub struct TakenBack {
     /// The residents who had been told of the step.
     pub told: Vec<ResidentId>,
     pub(super) named: BTreeSet<Uuid>,
+    /// The things that the step wrote, and their matters.
+    pub(super) watched: BTreeSet<Uuid>,
 }
 
 pub(super) fn get_copies(tx: &mut Tx<'_>, id: StepId) -> Result<Copies> {
@@ -159,6 +175,7 @@ pub fn take_back(uow: &mut UnitOfWork<'_, '_>, step: &Step, revision: Revision) 
     Ok(TakenBack {
         told: copies.told.iter().map(|id| (*id).into()).collect(),
         named: rows.iter().flat_map(WrittenRow::list_ids).map(|(_, id)| id).collect(),
+        watched: rows.iter().flat_map(WrittenRow::list_watched_ids).collect(),
     })
 }
 

@@ -151,6 +151,9 @@ pub(super) async fn save_settled_need(ctx: RequestContext, mut form: FormState) 
 
     let written = idempotent_write(&ctx, spot.role, &form, move |uow| {
         let need = insert_heard_need(uow, &rules, &heard)?;
+        // What a resident said stays, whoever typed it. Only the answer can be taken back.
+        uow.restart_step(format!("/needs/{}", need.id), format!("/needs/{}/sort", need.id));
+
         decide_need(uow, &app, need.id, &chosen)?;
         Ok(format!("/needs/spot?at={at}&saved={}", need.code.to_digit_string()))
     })
