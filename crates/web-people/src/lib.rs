@@ -12,6 +12,7 @@ pub mod quiet_hours;
 mod relative;
 pub mod responsibility;
 mod roll;
+mod scheduled;
 mod sign_in;
 mod standing;
 pub mod term;

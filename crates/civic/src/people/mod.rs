@@ -26,6 +26,7 @@ pub mod representative;
 pub mod resident;
 pub mod responsibility;
 pub mod roll_import;
+pub mod scheduled;
 pub mod second_party;
 pub mod should_build;
 pub mod sign_in;

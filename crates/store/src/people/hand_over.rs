@@ -31,7 +31,7 @@ entity_table! {
         giver: fixed,
         successor: fixed,
         papers: {
-            day: fixed "handed_on" = one.papers.day,
+            day: mutable "handed_on" = one.papers.day,
             document: fixed = one.papers.document.as_str(),
             consent: fixed = one.papers.consent.as_deref(),
         } => HandOverPapers { day, document, consent },

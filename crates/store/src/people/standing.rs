@@ -20,7 +20,7 @@ entity_table! {
         place: fixed "place_id",
         organisation: fixed "organisation_id",
         role: fixed "post" as token,
-        from: fixed "from_day",
+        from: mutable "from_day",
         until: mutable "until_day",
         document: fixed,
         namesake_on: fixed,

@@ -12,6 +12,7 @@ mod list;
 mod lost_phone;
 mod members;
 mod person;
+mod reschedule;
 mod waiting;
 
 use app::{Error, Result};
@@ -46,6 +47,8 @@ pub fn routes() -> Vec<Route> {
             .no_public_text(),
         Route::post("/roll/person/{resident}/leave", Action::KeepRoll, person::record_departure).no_public_text(),
         Route::post("/roll/person/{resident}/move", Action::KeepRoll, person::move_to_household).no_public_text(),
+        Route::post("/roll/person/{resident}/scheduled", Action::KeepRoll, reschedule::reschedule_person)
+            .no_public_text(),
         Route::post("/roll/person/{resident}/phone", Action::KeepRoll, person::set_sign_in_phone).no_public_text(),
         Route::post("/roll/person/{resident}/erase", Action::KeepRoll, person::erase_person)
             .way_back(WayBack::FinalForOthers("way-back-erasure"))

@@ -120,11 +120,21 @@ struct PersonPage {
     listed: bool,
     places: Vec<(String, String)>,
     done: Option<String>,
+    /// Each entry on the roll, by its name.
+    periods: Vec<(String, civic::people::scheduled::Period)>,
+    today: Day,
+}
+
+impl PersonPage {
+    fn render_scheduled_changes(&self) -> askama::Result<String> {
+        let action = format!("/roll/person/{}/scheduled", self.id);
+        crate::scheduled::render_scheduled_changes(&self.layout, (&action, &[]), &self.periods, &self.form, self.today)
+    }
 }
 
 fn build_person_page(ctx: &RequestContext, person: &PersonData, form: FormState, done: Option<String>) -> PersonPage {
     let w = ctx.locale();
-    let memberships = person
+    let memberships: Vec<_> = person
         .memberships
         .iter()
         .zip(&person.homes)
@@ -169,6 +179,12 @@ fn build_person_page(ctx: &RequestContext, person: &PersonData, form: FormState,
         layout: PageLayout::for_place(ctx, &person.ancestors),
         form,
         id: person.resident.id.to_string(),
+        periods: memberships
+            .iter()
+            .zip(&person.memberships)
+            .map(|(row, held)| (row.name.clone(), (held.from, held.until)))
+            .collect(),
+        today: ctx.today,
         memberships,
         phone: person.accounts.iter().find_map(|a| a.phone.as_deref().map(crate::sign_in::mask_phone)),
         card,
@@ -216,7 +232,7 @@ pub(super) async fn show_person(ctx: RequestContext, Path(id): Path<String>, fie
 }
 
 /// Runs the write `f`, and renders the person's page again with the errors if it is refused.
-async fn write_or_rerender<F>(
+pub(super) async fn write_or_rerender<F>(
     ctx: &RequestContext,
     role: Option<StaffRole>,
     person: &PersonData,
@@ -244,7 +260,7 @@ pub(super) fn render_person_page_with_errors(
     Page(build_person_page(ctx, person, form, None)).render_unprocessable()
 }
 
-fn success_url(id: ResidentId, done: &str) -> String {
+pub(super) fn success_url(id: ResidentId, done: &str) -> String {
     format!("/roll/person/{id}?done={done}")
 }
 

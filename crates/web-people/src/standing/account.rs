@@ -89,7 +89,6 @@ struct AccountPage {
     /// The kinds of credential that the account has, as display text; empty if it has none.
     credentials: String,
     own: bool,
-    obstacle: Option<String>,
     was_reset: bool,
     /// Whether it holds a post that can stay signed in. The page never tells whether it does: that would be a check-in.
     has_village_post: bool,
@@ -121,14 +120,13 @@ fn build_account_page(
     record.add_fact("standing-login", staff.account.login.clone());
 
     Ok(AccountPage {
+        layout: PageLayout::new(ctx).barring("access", &staff.obstacle),
         record,
         credentials: kinds.join(&w.t("comma")),
         own: ctx.account()? == staff.account.id,
-        obstacle: staff.obstacle.as_ref().map(|refusal| w.refusal_message(refusal, &ctx.today)),
         was_reset: form.has_value("done", "reset"),
         has_village_post: staff.standings.iter().any(|(post, _)| can_grant_role(StaffRole::Township, post.role)),
         was_signed_out: form.has_value("done", "phone"),
-        layout: PageLayout::new(ctx),
         form,
         id: staff.account.id.to_string(),
         closed: !staff.account.allows(AccountStep::Close),

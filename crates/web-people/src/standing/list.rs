@@ -1,5 +1,6 @@
 //! The list of a place's appointments, with the forms that begin and end them.
 
+use super::reschedule;
 use super::{PlaceAppointmentsContext, format_period, load_authorised_place, namesake};
 use crate::place::list_ancestors_allowing_action;
 use app::Result;
@@ -105,6 +106,26 @@ fn render_forms(
     Ok(template.render()?)
 }
 
+fn render_scheduled_posts(
+    ctx: &RequestContext,
+    layout: &PageLayout,
+    seat: &PlaceAppointmentsContext,
+    forms: &FormStates,
+) -> Result<String> {
+    let officer = (ctx.account()?, seat.giver);
+    let name_period = |held: &AppointmentWithHolder| {
+        let (name, post) =
+            (held.name.as_deref().unwrap_or_default(), staff_role_label(&layout.w, Some(held.standing.role)));
+        (layout.w.t2("scheduled-post", "name", name, "post", post), (held.standing.from, held.standing.until))
+    };
+    let periods: Vec<_> =
+        seat.held.iter().filter(|held| reschedule::may_reschedule(&held.standing, officer)).map(name_period).collect();
+
+    let place = [("at", seat.own.code.to_string())];
+    let form = forms.get(reschedule::FORM_ID_PREFIX);
+    Ok(crate::scheduled::render_scheduled_changes(layout, ("/standings/scheduled", &place), &periods, form, ctx.today)?)
+}
+
 fn build_list(
     ctx: &RequestContext,
     layout: &PageLayout,
@@ -140,7 +161,8 @@ fn build_list(
     list.page.note = asked.has_value("done", "1").then(|| w.t("standing-done"));
     let below = seat.below.iter().map(|place| (place.code.to_string(), place.name.clone()));
     list.page.add_choices("at", w.t("standing-below"), below);
-    list.page.place_form(render_forms(ctx, layout, seat, forms)?, forms.refused.is_some());
+    let all_forms = render_forms(ctx, layout, seat, forms)? + &render_scheduled_posts(ctx, layout, seat, forms)?;
+    list.page.place_form(all_forms, forms.refused.is_some());
 
     list.add_column(Column::title("finder-by-name").exported_as("standing-name"), |held| {
         let href = (!is_over(held, today)).then(|| format!("/standings/account/{}", held.standing.account));

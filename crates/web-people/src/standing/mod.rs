@@ -6,6 +6,7 @@ mod import;
 mod links;
 mod list;
 mod namesake;
+mod reschedule;
 mod seats;
 
 use app::error::RefusalMessage;
@@ -45,6 +46,8 @@ pub fn routes() -> Vec<Route> {
         Route::get("/standings", Action::GrantStanding, MenuEntry::Appointments, list::list_appointments),
         Route::post("/standings", Action::GrantStanding, create_appointment).no_public_text(),
         Route::post("/standings/change", Action::GrantStanding, replace_committee).no_public_text(),
+        Route::post("/standings/scheduled", Action::GrantStanding, reschedule::reschedule_appointments)
+            .no_public_text(),
         Route::get("/standings/import", Action::GrantStanding, MenuEntry::Appointments, import::show_import_form),
         Route::post("/standings/import", Action::GrantStanding, import::import_staff)
             .no_public_text()

@@ -5,8 +5,9 @@
 use super::LISTED_APPOINTMENTS_MAX;
 use app::Result;
 use civic::id::PlaceId;
-use civic::people::membership::MembershipKind;
+use civic::people::membership::{Membership, MembershipBasis, MembershipKind};
 use civic::people::representative::{REPRESENTATIVES_MAX, end_seat_with_post};
+use civic::people::scheduled::Rescheduling;
 use civic::people::standing::StaffRole;
 use civic::record::AuditVerb;
 use civic::text::looks_same;
@@ -36,6 +37,20 @@ pub(super) fn end_seats_without_post(
 
         if let Some(ended) = end_seat_with_post(&seat.membership, last_day).filter(|_| has_lost_post) {
             uow.update(&ended, AuditVerb::End)?;
+        }
+    }
+    Ok(())
+}
+
+/// Moves the end of the seats that were to end with the posts.
+pub(super) fn reschedule_seats(uow: &mut UnitOfWork<'_, '_>, village: PlaceId, change: Rescheduling) -> Result<()> {
+    let seats_max = u32::try_from(REPRESENTATIVES_MAX).unwrap_or(u32::MAX);
+
+    for named in membership::list_by_kind(uow.tx, village, MembershipKind::Representative, seats_max)? {
+        let seat = named.membership;
+        if seat.basis == MembershipBasis::Office && seat.until == Some(change.day.plus_days(-1)) {
+            let until = change.new_day.map(|day| day.plus_days(-1).max(seat.from));
+            uow.update(&Membership { until, ..seat }, AuditVerb::Correct)?;
         }
     }
     Ok(())
