@@ -549,9 +549,10 @@ impl Contribution {
         let (mut receipt, mut account, mut contributed) = (None, None, self.contributed.clone());
         match &mut contributed {
             ContributionContent::Cash(_) => {
-                // A donation needs a receipt number, because the law requires it to be receipted and registered (Law
-                // on Donations art. 16).
-                receipt = faults.take_value_or_add_error(validate_single_line(form.receipt, "receipt"));
+                // The village must give a receipt (Law on Donations art. 16), but not every receipt has a number.
+                if !form.receipt.trim().is_empty() {
+                    receipt = faults.take_value_or_add_error(validate_single_line(form.receipt, "receipt"));
+                }
                 let name = faults.take_value_or_add_error(validate_single_line(form.account_name, "account_name"));
                 let whose = faults
                     .take_value_or_add_error(form.account.ok_or(ContributionRefusal::Choose { field: "account" }));
@@ -876,11 +877,11 @@ mod tests {
     }
 
     #[test]
-    fn money_arrives_on_an_organisations_account_with_a_receipt_and_no_number_of_it() {
+    fn money_arrives_on_an_organisations_account_whose_number_is_not_kept() {
         let giver = || (Giver::Unnamed, false);
         let bare = ContributionReceivedForm { receipt: "", account: None, account_name: " ", ..arrival() };
         let refused = create_received_contribution(&planned(), giver(), &FORM, &bare, &written()).unwrap_err();
-        assert_eq!(fields(&refused), ["receipt", "account_name", "account"]);
+        assert_eq!(fields(&refused), ["account_name", "account"]);
         for number in ["6222021234567890123", "6222 0212 3456 7890", "６２２２０２１２３４５６７８９０"]
         {
             let form = ContributionReceivedForm { account_name: number, ..arrival() };

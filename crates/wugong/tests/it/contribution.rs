@@ -196,7 +196,7 @@ fn what_is_typed_wrong_is_said_beside_its_field_and_nothing_is_kept_of_it() {
         let cash = || receipted(paper(&who, &project, "cash")).set("amount", "500");
         cash().set("amount", "99999999").send().is(422).says("不超过10,000,000元");
         cash().set("account_name", "6222 0212 3456 7890 123").send().is(422).says("不写账号");
-        cash().set("receipt", "").send().is(422).says("请填写这一项");
+        cash().set("account_name", "").send().is(422).says("请填写这一项");
         cash().set("day", "2026-05-07").send().is(422).says("这个日期还没有到");
         cash().forge("line", "3").send().is(422).shows("refusal-contribution-no-line");
         cash().tick("named", "1").send().is(422).shows("refusal-contribution-no-name");

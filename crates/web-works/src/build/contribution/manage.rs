@@ -1,6 +1,7 @@
 //! Pages for the bookkeepers: they record contributions made on paper and their arrival, and a second person confirms
 //! them.
 
+use super::confirm::{list_confirmable_gifts, load_user_residents_and_households};
 use super::form::{ContributionFormOptions, read_contribution_form};
 use super::give_back::{find_unpaid_refund, load_refund_effects};
 use super::labels::{describe_contributed_item, format_amount, format_entry_footnote, staff_giver_label};
@@ -13,16 +14,16 @@ use axum::response::Response;
 use civic::steps::Steps;
 
 use civic::build::contribution::{
-    self as law, Contribution, ContributionChannel, ContributionConfirmer, ContributionContent,
-    ContributionEntryMetadata, ContributionKind, ContributionReceivedForm, ContributionRefusal, ContributionStep,
-    Giver, GiverKind, InKindGiftKind, ReceivingAccountKind,
+    self as law, Contribution, ContributionChannel, ContributionContent, ContributionEntryMetadata, ContributionKind,
+    ContributionReceivedForm, ContributionRefusal, ContributionStep, Giver, GiverKind, InKindGiftKind,
+    ReceivingAccountKind,
 };
 use civic::cash::rest::RestRefusal;
 use civic::ground::Grounded;
-use civic::id::{AccountId, ContributionId, HouseholdId, ResidentId};
+use civic::id::ContributionId;
 use civic::people::notification::ActionOnBehalfKind;
 use civic::people::place::{Place, find_village};
-use civic::people::standing::StaffRole;
+use civic::people::standing::{Action, StaffRole};
 use civic::record::AuditVerb;
 use civic::text;
 use civic::time::Day;
@@ -30,8 +31,7 @@ use civic::token::StrEnum;
 use store::build::contribution::{self, ContributionWithDonorName};
 use store::build::final_account;
 use store::cash::follow;
-use store::lifecycle::matter;
-use store::people::{account, household, membership, resident};
+use store::people::{household, resident};
 use store::{Tx, UnitOfWork};
 use web::parts::notification::notify_resident;
 use web::parts::project::{ProjectData, load_project_data};
@@ -50,16 +50,18 @@ struct PendingContributionView {
 
 #[derive(Template)]
 #[template(path = "build/contribution/list.html")]
-struct PendingContributionsPage {
+pub(super) struct PendingContributionsPage {
     layout: PageLayout,
+    form: FormState,
+    is_done: bool,
+    /// The gifts that the reader may confirm.
+    confirmable: Vec<(String, String)>,
     about: String,
     title: String,
     back: String,
     here: String,
     book: String,
     kinds: Vec<(String, String)>,
-    /// Why nothing more can be entered.
-    closure: Option<String>,
     takes_pledges: bool,
     items: Vec<PendingContributionView>,
     full: bool,
@@ -84,18 +86,40 @@ pub(super) async fn list_pending_contributions(
     asked: FormState,
 ) -> Result<Response> {
     let (loaded, _) = load_authorised_project(&ctx, &id).await?;
-    let (id, file) = (loaded.project.id, ExportFormat::from_query(&asked));
-    let rows_max = query_row_limit(file, PENDING_CONTRIBUTIONS_MAX);
-    let (mut rows, closure) = ctx
-        .read_transaction(move |tx| {
-            Ok((contribution::list_pending(tx, id, rows_max)?, final_account::find_closure(tx, id)?))
+    if let Some(file) = ExportFormat::from_query(&asked) {
+        let (id, rows_max) = (loaded.project.id, query_row_limit(Some(file), PENDING_CONTRIBUTIONS_MAX));
+        let rows = ctx.read_transaction(move |tx| Ok(contribution::list_pending(tx, id, rows_max)?)).await?;
+        log_givers(&ctx, &rows);
+        return super::export::export_pending_contributions(&ctx.locale(), file, &rows).await;
+    }
+
+    let Page(page) = build_pending_page(&ctx, &loaded, FormState::empty(&ctx.app)).await?;
+    Page(PendingContributionsPage { is_done: asked.has_value("done", "1"), ..page }).render_ok()
+}
+
+fn log_givers(ctx: &RequestContext, rows: &[ContributionWithDonorName]) {
+    ctx.set_access_log_subjects(rows.iter().filter_map(|row| row.contribution.giver.resident_or_household_id()));
+}
+
+pub(super) async fn build_pending_page(
+    ctx: &RequestContext,
+    loaded: &ProjectData,
+    form: FormState,
+) -> Result<Page<PendingContributionsPage>> {
+    let (id, w, today) = (loaded.project.id, ctx.locale(), ctx.today);
+    let confirmer = ctx.account().ok().filter(|_| ctx.is_allowed(Action::ConfirmContribution, &loaded.place_path()));
+    let (mut rows, closure, confirmable) = ctx
+        .read_transaction({
+            let w = w.clone();
+            move |tx| {
+                let rows = contribution::list_pending(tx, id, query_row_limit(None, PENDING_CONTRIBUTIONS_MAX))?;
+                let boxes = confirmer.map(|reader| list_confirmable_gifts(tx, &rows, reader, &w, today)).transpose()?;
+                Ok((rows, final_account::find_closure(tx, id)?, boxes.unwrap_or_default()))
+            }
         })
         .await?;
-    ctx.set_access_log_subjects(rows.iter().filter_map(|one| one.contribution.giver.resident_or_household_id()));
-    let w = ctx.locale();
-    if let Some(file) = file {
-        return super::export::export_pending_contributions(&w, file, &rows).await;
-    }
+    log_givers(ctx, &rows);
+
     let full = truncate_to_page(&mut rows, PENDING_CONTRIBUTIONS_MAX);
     let page = PendingContributionsPage {
         about: loaded.matter_caption(&w),
@@ -103,7 +127,6 @@ pub(super) async fn list_pending_contributions(
         back: format!("/projects/{id}"),
         here: format!("/projects/{id}/gifts"),
         book: format!("/projects/{id}/book"),
-        closure: closure.map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         takes_pledges: loaded.project.takes_help(),
         kinds: ContributionKind::ALL
             .iter()
@@ -111,9 +134,12 @@ pub(super) async fn list_pending_contributions(
             .collect(),
         items: rows.iter().map(|one| build_item_view(one, &w, ctx.today)).collect(),
         full,
-        layout: PageLayout::for_place(&ctx, &loaded.ancestors),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors).barring("enter", &closure),
+        form,
+        is_done: false,
+        confirmable,
     };
-    Page(page).render_ok()
+    Ok(Page(page))
 }
 
 #[derive(Template)]
@@ -355,8 +381,6 @@ pub(super) struct ContributionPage {
     not_you: Option<String>,
     strike: Option<String>,
     give_back: Option<String>,
-    /// Why it cannot go back whole.
-    return_obstacle: Option<String>,
     /// What giving it back would bring about.
     refund_effects: Vec<String>,
     unname: Option<String>,
@@ -413,6 +437,8 @@ pub(super) fn build_contribution_page(
     let confirm = offer(ContributionStep::Confirm, "confirm").filter(|_| found.is_second_person);
 
     Page(ContributionPage {
+        layout: PageLayout::for_place(ctx, &found.loaded.ancestors)
+            .barring("return", found.return_obstacle.as_ref().filter(|_| one.allows(ContributionStep::Return))),
         about: found.loaded.matter_caption(&w),
         project: w.format_title(&found.loaded.project),
         back: format!("/projects/{}/gifts", one.project),
@@ -427,17 +453,11 @@ pub(super) fn build_contribution_page(
         strike: offer(ContributionStep::Strike, "strike"),
         give_back: offer(ContributionStep::Return, "return")
             .filter(|_| found.return_obstacle.is_none() && found.refund.is_none()),
-        return_obstacle: found
-            .return_obstacle
-            .as_ref()
-            .filter(|_| one.allows(ContributionStep::Return))
-            .map(|refusal| w.refusal_message(refusal, &ctx.today)),
         refund: web::parts::bill::build_bill_items(ctx, &path, found.refund.as_slice()),
         refund_effects: found.refund_effects.iter().flat_map(|effects| effects.describe(&w)).collect(),
         unname: one.named.then(|| at("unname")),
         accounts: receiving_account_options(&w),
         form,
-        layout: PageLayout::for_place(ctx, &found.loaded.ancestors),
     })
 }
 
@@ -449,7 +469,7 @@ pub(super) async fn show_contribution(ctx: RequestContext, Path(id): Path<String
 }
 
 /// Applies `f_step` to a contribution and redirects to its page, or shows the error there.
-async fn apply_transition<F>(
+pub(super) async fn apply_transition<F>(
     ctx: &RequestContext,
     id: &str,
     form: FormState,
@@ -491,46 +511,6 @@ pub(super) async fn record_pledge_delivery(
             before.record_pledge_received(&read_pledge_delivery_form(&sent, on), uow.actor.account, uow.today)?;
         follow::check_gift_account(uow.tx, &received)?.refuse()?;
         Ok(received)
-    })
-    .await
-}
-
-/// The residents and households that an account belongs to, used to stop people from confirming their own gifts. A
-/// staff account is not linked to the resident register, so any resident of the same name in its village is assumed to
-/// be that person; at worst somebody else has to confirm.
-fn load_user_residents_and_households(
-    tx: &mut Tx<'_>,
-    id: AccountId,
-    today: Day,
-) -> Result<(Vec<ResidentId>, Vec<HouseholdId>)> {
-    let mut residents: Vec<ResidentId> = account::list_links_by_account(tx, id)?
-        .iter()
-        .filter(|link| link.is_valid_on(today))
-        .map(|link| link.resident)
-        .collect();
-    let one = tx.get(id)?;
-    if let (Some(name), (_, Some(village))) = (&one.name, matter::get_township_and_village(tx, one.place)?) {
-        residents.extend(resident::list_ids_by_name(tx, village, today, name)?);
-    }
-    let mut households = Vec::new();
-    for one in &residents {
-        households.extend(membership::list_by_resident(tx, *one)?.iter().filter_map(|one| one.household));
-    }
-    Ok((residents, households))
-}
-
-pub(super) async fn confirm_contribution(
-    ctx: RequestContext,
-    Path(id): Path<String>,
-    form: FormState,
-) -> Result<Response> {
-    apply_transition(&ctx, &id, form, AuditVerb::Confirm, "confirm", move |uow, before| {
-        let (account, role) = uow.actor.account.zip(uow.actor.role).ok_or(Error::Forbidden)?;
-        let (residents, households) = load_user_residents_and_households(uow.tx, account, uow.today)?;
-        let second = ContributionConfirmer { account, role, residents: &residents, households: &households };
-        let confirmed = before.confirm(&second, uow.today).refuse()?;
-        follow::book_gift(uow, &confirmed)?.refuse()?;
-        Ok(confirmed)
     })
     .await
 }

@@ -2,6 +2,7 @@
 //! published in three ledgers.
 
 mod book;
+mod confirm;
 mod export;
 mod form;
 mod give_back;
@@ -40,6 +41,9 @@ pub fn routes() -> Vec<Route> {
         Route::get("/projects/{id}/pledge/print", Action::ReadPublic, MenuEntry::Works, pledge::print_pledge_sheet),
         Route::get("/projects/{id}/gifts", Action::KeepBook, MenuEntry::Works, manage::list_pending_contributions)
             .always_logged(AccessedDataKind::Contribution),
+        Route::post("/projects/{id}/gifts/confirm", Action::ConfirmContribution, confirm::confirm_ticked_gifts)
+            .way_back(WayBack::SecondPost(StaffRole::Township))
+            .texts(Texts::stored(StoredText::Draft(EntityKind::Contribution)).signed("giver_name")),
         Route::get("/projects/{id}/gifts/new", Action::KeepBook, MenuEntry::Works, manage::show_entry_form),
         Route::post("/projects/{id}/gifts/new", Action::KeepBook, manage::create_contribution)
             .way_back(WayBack::SecondPost(StaffRole::Supervision))
@@ -60,7 +64,7 @@ pub fn routes() -> Vec<Route> {
         Route::post("/gifts/{id}/receive", Action::KeepBook, manage::record_pledge_delivery)
             .way_back(WayBack::SecondPost(StaffRole::Supervision))
             .no_public_text(),
-        Route::post("/gifts/{id}/confirm", Action::ConfirmContribution, manage::confirm_contribution)
+        Route::post("/gifts/{id}/confirm", Action::ConfirmContribution, confirm::confirm_contribution)
             .way_back(WayBack::SecondPost(StaffRole::Township))
             .texts(Texts::stored(StoredText::Draft(EntityKind::Contribution)).signed("giver_name")),
         Route::post("/gifts/{id}/strike", Action::KeepBook, manage::cancel_contribution).no_public_text(),

@@ -48,7 +48,8 @@ fn summarise_bank_statement(statement: &BankStatement, w: &Locale) -> Vec<String
 fn build_reconciliation_sections(found: &Reconciliation, w: &Locale) -> Vec<ReportSection> {
     let entry = |one: &ProjectBookEntry, row: Option<usize>| {
         let paper = w.t1(if one.gift.is_some() { "ledger-receipt-n" } else { "bank-award" }, "n", &one.paper);
-        let text = w.join_list(&[&w.format_full_day(&one.day), &w.format_money(&one.amount), &paper]);
+        let paper = if one.paper.is_empty() { "" } else { &paper };
+        let text = w.join_list(&[&w.format_full_day(&one.day), &w.format_money(&one.amount), paper]);
         let href = one.gift.map(|id| format!("/gifts/{id}")).unwrap_or_default();
         (href, row.map(|row| w.t2("ledger-rows", "rows", row, "text", &text)).unwrap_or(text))
     };
