@@ -1,10 +1,12 @@
 //! The raiser's newest need, which leads her home.
 
+use crate::earlier_need::link_earlier_need;
 use app::Result;
 use app::intake::follow_up::build_receipt_url;
 use civic::intake::need::Need;
 use civic::intake::referral::TicketId;
 use civic::text::truncate;
+use std::cmp::Reverse;
 use store::Tx;
 use web::RequestContext;
 use web::agenda::PendingTaskView;
@@ -32,13 +34,21 @@ pub(crate) fn load_own_need(tx: &mut Tx<'_>, ctx: &RequestContext) -> Result<Opt
     }
 
     let age = SignInMethodLinkedSince::load(tx, signed, resident.id)?;
-    let newest = needs.iter().rev().filter(|need| age.may_open_need(need)).max_by_key(|need| {
+    needs.sort_by_key(|need| {
         let came_back = need.open_comeback().map(|comeback| comeback.on);
         let leads_until = came_back.or(need.answered).map_or(need.raised, |day| day.plus_days(ANSWER_LEADS_DAYS));
-        (leads_until, came_back.is_some())
+        Reverse((leads_until, came_back.is_some()))
     });
 
-    Ok(newest.map(|need| describe(need, ctx)))
+    for need in &needs {
+        if age.may_open_need(need) {
+            return Ok(Some(describe(need, ctx)));
+        }
+        if let Some(link) = link_earlier_need(tx, need, ctx.today, &ctx.locale())? {
+            return Ok(Some(PendingTaskView { href: "/mine".to_owned(), title: link.text, ..describe(need, ctx) }));
+        }
+    }
+    Ok(None)
 }
 
 fn describe(need: &Need, ctx: &RequestContext) -> PendingTaskView {

@@ -299,6 +299,8 @@ async fn run_idempotent(
                         uow.begin_step();
                     }
 
+                    let known_venues =
+                        gate.as_ref().map(|gate| gate.list_known_venues(uow.tx)).transpose()?.unwrap_or_default();
                     let to = f(&mut uow)?;
                     if let Some(choices) = &table_choices {
                         choices.save(uow.tx)?;
@@ -308,9 +310,10 @@ async fn run_idempotent(
                     }
                     if let Some(gate) = &gate {
                         let written = uow.written_audit_entries().to_vec();
-                        gate.check_write(uow.tx, &written)?;
+                        gate.check_write(uow.tx, &written, &known_venues)?;
                     }
                     uow.derive_stages()?;
+                    app::intake::outcome::let_needs_follow_works(&mut uow, &app)?;
 
                     form_key::insert_response(uow.tx, &owner, key, digest, &cover.encrypt(&to), now)?;
                     if let Some((told, _)) = &told {

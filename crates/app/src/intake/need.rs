@@ -21,6 +21,7 @@ pub fn refusals_to_error(faults: &[NeedRefusal]) -> Error {
     }
 }
 
+use civic::intake::need::{NameDisclosure, NeedEntryPoint};
 pub use importers::cues::{find_danger_words, find_named_post, find_named_township_post, mentions_subject};
 
 /// Replaces what sounds like one of the `names` by that name, because a pinyin keyboard offers 秦贵花 for 秦桂花.
@@ -89,6 +90,18 @@ pub fn is_account_named_in_text(tx: &mut Tx<'_>, account: Option<AccountId>, tex
 
 pub fn is_account_named(tx: &mut Tx<'_>, account: AccountId, need: &Need, today: Day) -> Result<bool> {
     is_account_named_in_text(tx, Some(account), need.what.as_deref().unwrap_or_default(), today)
+}
+
+/// Whether each of its raiser's sign-ins sees the need's status and answer, also one that the committee issued today.
+/// The committee's handlers know as much already, unless she withheld her name or the words concern one of them.
+pub fn is_shown_to_any_sign_in(tx: &mut Tx<'_>, need: &Need, today: Day) -> Result<bool> {
+    if need.who != NameDisclosure::Named || need.is_confidential() || need.door == NeedEntryPoint::Idea {
+        return Ok(false);
+    }
+
+    let Some(words) = need.what.as_deref() else { return Ok(true) };
+    let village = find_village(&place::ancestors(tx, need.place)?).map_or(need.place, |village| village.id);
+    Ok(find_named_post(words, &standing::list_village_staff_names(tx, village, today)?).is_none())
 }
 
 /// Refuses if the need names the person who is about to sort, merge or answer it (Regulations on Petition Work art. 30).

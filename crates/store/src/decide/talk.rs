@@ -119,3 +119,13 @@ pub fn list_form_names(tx: &mut Tx<'_>, village: PlaceId) -> Result<Vec<String>>
     )?;
     Ok(rows.into_iter().map(|(name,)| name).collect())
 }
+
+/// Whether a public meeting in the village of `place` has this venue.
+pub fn is_known_venue(tx: &mut Tx<'_>, place: PlaceId, venue: &str) -> Result<bool> {
+    let (_, village) = crate::lifecycle::matter::get_township_and_village(tx, place)?;
+    let sql = sql!(
+        "SELECT COUNT(*) FROM meeting WHERE county_id = $1 AND village_id = $2 AND held_on IS NOT NULL
+             AND venue = $3 AND state <> 'draft'"
+    );
+    Ok(tx.fetch_number(sql, args![village.unwrap_or(place), venue])? > 0)
+}

@@ -78,3 +78,20 @@ pub fn is_private_number(tx: &mut Tx<'_>, number: &PublicNumber) -> Result<bool>
     let statement = sql!("SELECT COUNT(*) FROM matter WHERE county_id = $1 AND private_number = $2");
     Ok(tx.fetch_number(statement, args![number.to_string()])? > 0)
 }
+
+/// The matters of a township that left public view, each with its place's name, latest first.
+pub fn list_by_township(
+    tx: &mut Tx<'_>,
+    township: civic::id::PlaceId,
+    rows_max: u32,
+) -> Result<Vec<crate::RowWithExtraColumn<Matter, String>>> {
+    tx.fetch_all(
+        sql!(
+            Matter,
+            "SELECT {m}, p.name FROM matter m JOIN place p ON p.county_id = m.county_id AND p.id = m.place_id
+             WHERE m.county_id = $1 AND m.township_id = $2 AND m.private_number IS NOT NULL
+             ORDER BY m.moved_at DESC, m.id DESC LIMIT $3"
+        ),
+        args![township, rows_max],
+    )
+}

@@ -76,7 +76,6 @@ struct PrivacyPage {
     layout: PageLayout,
     form: FormState,
     number: String,
-    obstacle: Option<String>,
 }
 
 async fn build_page(ctx: &RequestContext, number: &str, form: FormState) -> Result<Page<PrivacyPage>> {
@@ -85,9 +84,8 @@ async fn build_page(ctx: &RequestContext, number: &str, form: FormState) -> Resu
     let obstacle = ctx.read_transaction(move |tx| find_staffs_obstacle(tx, &matter, role)).await?;
 
     Ok(Page(PrivacyPage {
-        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter),
+        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter).barring("hide", &obstacle),
         number: about.number(),
-        obstacle: obstacle.map(|refusal| ctx.locale().refusal_message(&refusal, &ctx.today)),
         form,
     }))
 }

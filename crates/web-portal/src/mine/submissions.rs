@@ -1,6 +1,7 @@
 //! A resident's own needs, ideas, danger reports and fault reports, each with a one-sentence status.
 
 use super::lists::truncate_excerpt;
+use crate::earlier_need::link_earlier_need;
 use app::intake::follow_up::build_receipt_url;
 use app::lifecycle::matter::format_status;
 use app::list_limits::truncate_to_page;
@@ -23,6 +24,7 @@ use store::lifecycle::status;
 use store::manage::inspection;
 use store::{RowWithExtraColumn, Tx};
 use uuid::Uuid;
+use web::pattern::Link;
 use web::{ListItemLinkView, RequestContext, SignedInUser};
 
 pub(super) const LISTED_SUBMISSIONS_MAX: u32 = 20;
@@ -137,6 +139,17 @@ impl SubmissionRelatedData {
         }
     }
 
+    /// It has no slip to open, so the whole answer stands here. What she said to a follow-up stays hers.
+    fn earlier_need_view(&self, need: &Need, link: Link) -> SubmissionView {
+        let waiting = || {
+            self.w
+                .join_list(&[&self.w.t("mine-need-waits"), &self.format_deadline(need.due.as_ref().map(|due| due.day))])
+        };
+        let outcome = if need.is_open() { waiting() } else { need.answer_with_reason().unwrap_or_default() };
+
+        SubmissionView { href: link.href, words: link.text, outcome, asks: false, ..self.need_view(need) }
+    }
+
     fn fault_report_view(&self, fault: &Inspection) -> SubmissionView {
         let (w, about) = (&self.w, TicketId::Fault(fault.id));
         let state = w.enum_label(fault.state);
@@ -169,7 +182,12 @@ pub(super) fn load_submissions(
 ) -> Result<(Vec<SubmissionView>, bool)> {
     let age = web::parts::sign_in_age::SignInMethodLinkedSince::load(tx, signed, who)?;
     let mut needs = store::intake::need::list_by_resident(tx, who, None, LISTED_SUBMISSIONS_MAX + 1)?;
-    needs.retain(|one| age.may_open_need(one));
+    let mut earlier = BTreeMap::new();
+    for need in needs.iter().filter(|need| !age.may_open_need(need)) {
+        earlier.extend(link_earlier_need(tx, need, ctx.today, &ctx.locale())?.map(|link| (need.id, link)));
+    }
+    needs.retain(|one| age.may_open_need(one) || earlier.contains_key(&one.id));
+
     let mut faults = inspection::list_by_resident(tx, who)?;
     faults.retain(|one| {
         one.finding == InspectionFinding::Defect && age.may_have_written_row(one.id.uuid(), one.noted_on)
@@ -196,7 +214,9 @@ pub(super) fn load_submissions(
     };
     let mut lines: Vec<SubmissionView> = needs
         .iter()
-        .map(|one| around.need_view(one))
+        .map(|one| {
+            earlier.remove(&one.id).map_or_else(|| around.need_view(one), |link| around.earlier_need_view(one, link))
+        })
         .chain(faults.iter().map(|one| around.fault_report_view(one)))
         .collect();
     lines.sort_by_key(|one| std::cmp::Reverse((one.danger, one.asks, one.day)));

@@ -2,6 +2,7 @@
 //! validated, and rolls back if a flagged sentence has not been cleared by a review. So only somebody who may publish
 //! at a place can learn that a name is in its household register.
 
+use super::author::Author;
 use crate::parts::notification::notify_once_per_day;
 use crate::{FormState, Mark, RequestContext, StoredText, Texts};
 use app::moderation::forms::FieldVisibility;
@@ -74,9 +75,27 @@ impl FormModerationCheck {
         }
     }
 
+    /// The form's venues that a public meeting has already, so that nobody is asked about a host twice. Call it before the write.
+    pub(crate) fn list_known_venues(&self, tx: &mut Tx<'_>) -> Result<Vec<String>> {
+        let Some((_, at)) = self.officer else { return Ok(Vec::new()) };
+        let mut known = Vec::new();
+
+        for (_, text) in
+            self.fields.pairs().iter().filter(|(name, text)| !text.is_empty() && self.form.may_name_host(Some(name)))
+        {
+            known.extend(store::decide::talk::is_known_venue(tx, at, text.trim())?.then(|| text.clone()));
+        }
+        Ok(known)
+    }
+
     /// Checks the public text of the write that produced the audit log `entries`. Returns `Error::Stopped` if a flagged
     /// sentence has not been cleared.
-    pub(crate) fn check_write(&self, tx: &mut Tx<'_>, entries: &[(EntityKind, AuditVerb, Uuid)]) -> Result<()> {
+    pub(crate) fn check_write(
+        &self,
+        tx: &mut Tx<'_>,
+        entries: &[(EntityKind, AuditVerb, Uuid)],
+        known_venues: &[String],
+    ) -> Result<()> {
         let own = match self.officer {
             Some((_, at)) => Some(at),
             None => find_informal_meeting_place(tx, entries)?,
@@ -106,6 +125,9 @@ impl FormModerationCheck {
             Some(at) => known::load_private_persons(tx, at, &text, self.ctx.today)?,
         };
 
+        let author =
+            self.officer.map(|(account, _)| Author::load(tx, account, &text, self.ctx.today)).transpose()?.flatten();
+        let known = known.without_office_holders(&Vec::from_iter(author.as_ref().map(|author| author.name.clone())));
         // Maps each flagged sentence to the state of its review; `None` if it is already cleared.
         let mut subjects: BTreeMap<ModerationClearanceKey, Option<ClearanceState>> = BTreeMap::new();
         let writes_announcement = place.is_some() && writes_to_announcement_page(tx, entries)?;
@@ -133,7 +155,8 @@ impl FormModerationCheck {
         };
         for part in &mut parts {
             let is_title = titles.contains(&normalise_letters(&part.text));
-            let is_signed = part.reach == FieldVisibility::Signed;
+            let is_signed = part.reach == FieldVisibility::Signed
+                || (self.form.may_name_host(part.field.as_deref()) && known_venues.contains(&part.text));
             let check = |text: &str| {
                 let mut alarms = find_harmful_content(text, &known);
                 if is_title {
@@ -142,6 +165,7 @@ impl FormModerationCheck {
                 }
 
                 alarms.retain(|alarm| speaker.is_bound_by(alarm.harm) && !(is_signed && alarm.harm == HarmKind::Name));
+                alarms.retain(|alarm| !author.as_ref().is_some_and(|author| author.gives_own_number(text, alarm)));
                 alarms
             };
 
@@ -252,7 +276,9 @@ impl FormModerationCheck {
             Some(StoredText::Draft(noun)) => {
                 let texts =
                     place.map(|place| published::list_texts(tx, place, Some(noun))).transpose()?.unwrap_or_default();
-                for one in texts.iter().filter(|one| Some(one.id) == written(noun)) {
+                for one in texts.iter().filter(|text| {
+                    entries.iter().any(|(of, verb, id)| (*of, *id) == (noun, text.id) && *verb != AuditVerb::End)
+                }) {
                     add(None, &one.text, self.form.field_visibility(one.column).unwrap_or(FieldVisibility::Public));
                 }
             }

@@ -328,15 +328,7 @@ fn while_a_levy_runs_a_second_body_reads_an_announcement_about_paying() {
         let question = committee(town).get("/work?kind=question_answer").ok().open("/questions/{id}").ok();
         let answer = question.form(&question.path).set("public_text", "几点开始");
         answer.set("answer", "八点。请各户顺便来签字交钱。").send().is(422).shows("wording-second-reader");
-        let title = plain
-            .open("/history")
-            .ok()
-            .links("")
-            .into_iter()
-            .find(|href| href.contains("/history/") && href.contains("/correct"));
-        let correction = committee(town).get(&title.unwrap()).ok().form_ending("/correct");
-        correction
-            .set("text", "请各户明天来签字交钱")
+        crate::revision::edit(&committee(town), &plain.path, "通知：", "请各户明天来签字交钱")
             .set("reason", "写漏了")
             .send()
             .is(422)
@@ -529,10 +521,9 @@ fn a_new_card_sees_no_request_for_relief_and_is_not_asked_for_a_verdict() {
         form.clone().set("kind", form.values("kind")[0]).set("amount", "1").send().is(303);
         let (_, promise) = crate::promise::asking(town, &target.own);
         let card = sign_in_by_card(town, &town.card(target.id));
-        for (path, words) in [(levy.as_str(), "1元"), ("/mine", "已办结")] {
-            target.own.get(path).ok().says(words);
-            card.get(path).ok().hides(words);
-        }
+        assert_eq!([&target.own, &card].map(|reader| reader.get(&levy).ok().text().contains("1元")), [true, false]);
+        assert_eq!([&target.own, &card].map(|reader| reader.get("/mine").html().contains(&promise)), [true, false]);
+
         let key = town.id::<()>().to_string();
         card.post(&format!("{promise}/verdict"), &[("form", &key), ("csrf", &card.csrf()), ("is", "done")]).is(403);
         assert!(town.messages().iter().any(|one| one.to == PHONE && one.text.contains("办的是“承诺事项”")));

@@ -23,7 +23,7 @@ fn somebody(town: &Town) -> (Visitor, ResidentId) {
 fn somebody_sees_everything_that_is_kept_and_takes_it_along() {
     on_both(|town| {
         let (visitor, _) = somebody(town);
-        visitor.get("/mine").ok().says("官桥镇竹溪村柳塆").says("说的").says("还没有");
+        visitor.get("/mine").ok().says("官桥镇竹溪村柳塆").shows("mine-needs-this-sign-in").says("还没有");
         let data = visitor.get("/mine/data").ok();
         for words in ["葛长山", "早已成年", PHONE, "村民，官桥镇竹溪村柳塆 葛长山家", "不存证件"]
         {
