@@ -1,12 +1,12 @@
 //! Guard for a sign-in that stays on a village post's own phone. Once an ordinary session would have ended, a request
-//! counts as a visitor's unless its route opts in with `Route::open_on_own_phone` (docs/operating/messages.md).
+//! counts as a visitor's unless its route opts in with `Route::open_on_own_phone` (docs/operating/sign-in.md).
 
 use crate::route::RouteTable;
 use crate::{Mark, RequestContext};
 use app::Result;
 use axum::http::Method;
 use civic::decide::promise::source::PromiseSource;
-use civic::id::{NeedId, PromiseId};
+use civic::id::{MeetingId, NeedId, PromiseId};
 use store::Tx;
 use uuid::Uuid;
 
@@ -21,8 +21,8 @@ pub(super) async fn opens_without_password(ctx: &RequestContext, routes: &RouteT
     }
 
     let Some(id) = ctx.path.split('/').nth(2).and_then(|id| Uuid::parse_str(id).ok()) else { return Ok(false) };
-    let is_promise = ctx.route.starts_with("/promises/");
-    ctx.read_transaction(move |tx| match is_ordinary(tx, id, is_promise) {
+    let noun = ctx.route.split('/').nth(1).unwrap_or_default().to_owned();
+    ctx.read_transaction(move |tx| match is_ordinary(tx, &noun, id) {
         // A missing need is treated like a complaint, so that the answer does not tell them apart.
         Err(store::Error::Missing) => Ok(false),
         found => Ok(found?),
@@ -30,13 +30,14 @@ pub(super) async fn opens_without_password(ctx: &RequestContext, routes: &RouteT
     .await
 }
 
-/// Whether `id` names an ordinary need, or the promise that its answer made.
-fn is_ordinary(tx: &mut Tx<'_>, id: Uuid, is_promise: bool) -> store::Result<bool> {
-    if is_promise {
-        Ok(tx.get(PromiseId::from(id))?.source == PromiseSource::Answer)
-    } else {
-        Ok(!tx.get(NeedId::from(id))?.is_confidential())
-    }
+/// Whether `id` names an ordinary need, a talk, a small job, or the promise of an answer or a job.
+fn is_ordinary(tx: &mut Tx<'_>, noun: &str, id: Uuid) -> store::Result<bool> {
+    Ok(match noun {
+        "promises" => matches!(tx.get(PromiseId::from(id))?.source, PromiseSource::Answer | PromiseSource::Job(_)),
+        "talks" => tx.get(MeetingId::from(id))?.sort.informal_format().is_some(),
+        "doorstep" => true,
+        _ => !tx.get(NeedId::from(id))?.is_confidential(),
+    })
 }
 
 /// A list as a file would carry off everybody's words at once.
@@ -53,6 +54,11 @@ impl RequestContext {
     /// A route that opts in asks this before it shows more than ordinary needs.
     pub fn is_desk_only(&self) -> bool {
         self.phone_owner.is_some()
+    }
+
+    /// Leads to the password, and keeps what a form has sent.
+    pub fn require_password(&self) -> Result<()> {
+        if self.is_desk_only() { Err(app::Error::SignIn) } else { Ok(()) }
     }
 
     /// The URL that asks for the password and then opens `to`.

@@ -22,6 +22,9 @@ use web::{Mark, MenuEntry, Route, Texts};
 
 pub use context::build_new_meeting_links;
 
+/// Calling a talk sends text messages, and so needs the password.
+const RECORDS: &str = "she records a yard meeting, whose notes are public";
+
 const TALK_TEXTS: Texts =
     Texts::public("venue yard subject form_name own_form point point_# taken_by taken_by_# reason")
         .signed("kept_by")
@@ -37,12 +40,15 @@ pub fn routes() -> Vec<Route> {
             .marked(Mark::CallsMeeting),
         Route::get("/talks/new", Action::CallTalk, MenuEntry::Meetings, past_talk::show_past_meeting_form)
             .never_logged()
-            .marked(Mark::AsksForDoer),
+            .marked(Mark::AsksForDoer)
+            .open_on_own_phone(RECORDS),
         Route::post("/talks/new", Action::CallTalk, past_talk::record_past_informal_meeting)
             .texts(TALK_TEXTS)
-            .with_file_uploads(),
+            .with_file_uploads()
+            .open_on_own_phone(RECORDS),
         Route::get("/talks/{id}", Action::ReadPublic, MenuEntry::Meetings, pages::show_informal_meeting)
-            .marked(Mark::AsksForDoer),
+            .marked(Mark::AsksForDoer)
+            .open_on_own_phone(RECORDS),
         Route::get("/talks/{id}/call", Action::HoldTalk, MenuEntry::Meetings, call::show_reschedule_form),
         Route::post("/talks/{id}/call", Action::HoldTalk, call::reschedule_informal_meeting)
             .texts(TALK_TEXTS)
@@ -54,11 +60,13 @@ pub fn routes() -> Vec<Route> {
         Route::get("/talks/{id}/loud", Action::ReadPublic, MenuEntry::Meetings, sheets::show_loudspeaker_text),
         Route::get("/talks/{id}/wall", Action::ReadPublic, MenuEntry::Meetings, sheets::print_notice_board_summary),
         Route::get("/talks/{id}/note", Action::HoldTalk, MenuEntry::Meetings, note_taking::show_note_form)
-            .marked(Mark::AsksForDoer),
+            .marked(Mark::AsksForDoer)
+            .open_on_own_phone(RECORDS),
         Route::post("/talks/{id}/point", Action::HoldTalk, note_taking::submit_discussion_point)
             .texts(TALK_TEXTS)
             .marked(Mark::AsksForDoer)
-            .with_file_uploads(),
+            .with_file_uploads()
+            .open_on_own_phone(RECORDS),
         Route::get("/talks/{id}/point/{point}", Action::HoldTalk, MenuEntry::Meetings, point::show_discussion_point)
             .marked(Mark::AsksForDoer),
         Route::post("/talks/{id}/point/{point}", Action::HoldTalk, point::submit_point_outcome).texts(TALK_TEXTS),
@@ -82,7 +90,10 @@ pub fn routes() -> Vec<Route> {
             MenuEntry::Meetings,
             sheets::print_point_receipt,
         ),
-        Route::get("/talks/{id}/end", Action::HoldTalk, MenuEntry::Meetings, end::show_end_form),
-        Route::post("/talks/{id}/end", Action::HoldTalk, end::submit_end_form).texts(TALK_TEXTS),
+        Route::get("/talks/{id}/end", Action::HoldTalk, MenuEntry::Meetings, end::show_end_form)
+            .open_on_own_phone(RECORDS),
+        Route::post("/talks/{id}/end", Action::HoldTalk, end::submit_end_form)
+            .texts(TALK_TEXTS)
+            .open_on_own_phone(RECORDS),
     ]
 }

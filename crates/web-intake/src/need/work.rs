@@ -205,6 +205,10 @@ pub(super) async fn list_needs(ctx: RequestContext, asked: FormState) -> Result<
     let tab = NeedListTab::parse_or_default(asked.value("tab"));
     let sorting = TriageDecision::parse(asked.value("sorting")).filter(|sorting| sorting.is_public() || private);
     let after = NeedId::parse(asked.value("after"));
+    // Whoever finds the phone must not leaf through the village's past.
+    if !tab.is_open() || !web::pattern::parse_search_words(&asked).is_empty() {
+        ctx.require_password()?;
+    }
 
     let today = ctx.today;
     let query = ListQuery::parse(&asked);

@@ -1,4 +1,4 @@
-//! A village post stays signed in on her own phone, which then opens only the desk and ordinary needs.
+//! A village post stays signed in on her own phone, which then opens only her daily work.
 
 use crate::matrix::{Scene, ways};
 use crate::need::{code_of, filled, row, sound};
@@ -13,7 +13,7 @@ use civic::people::standing::StaffRole;
 use store::people::standing;
 use testkit::text::mask_varying_parts;
 
-const STRIP: &str = "现在只能看待办、办一般的反映。";
+const STRIP: &str = "现在只能办日常的事。";
 const HELPER_FORM: &str = "/need/help?at=429990101201-H01&door=need";
 const DAY_MINUTES: i64 = 24 * 60;
 
@@ -216,7 +216,7 @@ fn the_phone_helps_no_resident_and_its_outbox_sends_only_needs() {
                 .header("x-outbox", format!("1;{}", session["writer"].as_str().unwrap()));
             phone.ask(request, Body::from(need.query()))
         };
-        send_later("/talks/new").is(401);
+        send_later("/talks/call").is(401);
         assert_eq!(row(town, code_of(&send_later("/need/help").is(204))).resident, None);
     });
 }
@@ -317,5 +317,34 @@ fn it_takes_the_tick_a_village_post_and_a_county_without_an_idle_time() {
         for browser in [&unticked, &new, &older].into_iter().chain(&higher) {
             assert!(asks_for_password(&browser.get("/work")));
         }
+    });
+}
+
+#[test]
+fn the_phone_posts_a_notice_notes_a_talk_and_reports_a_job_without_its_cost() {
+    on_both(|town| {
+        crate::procedure::adopt(town, &[("doorstep", "3000"), ("township", "50000")]);
+        let phone = sign_in_on_phone(town, &Member::new(town, StaffRole::Committee, town.village));
+        let talk = crate::doorstep::held(&phone);
+        crate::doorstep::agree(&phone, &talk);
+        let opening = crate::doorstep::opening(&phone, &talk, "补台阶", "800");
+        let job = opening.upload("before", "a.jpg", "image/jpeg", &crate::resolution::photo(1)).send().is(303);
+
+        town.wait_minutes(3 * 60);
+        crate::announcement::announce(&phone, "429990101201", "停水");
+        crate::doorstep::held(&phone);
+        assert!(asks_for_password(&phone.get("/talks/call")));
+        assert!(asks_for_password(&phone.get("/needs?q=路灯")));
+
+        let report = || {
+            let form = phone.get(job.location()).ok().form_ending("/done");
+            form.upload("after", "b.jpg", "image/jpeg", &crate::resolution::photo(2))
+        };
+        assert!(asks_for_password(&report().set("cost", "800").send()));
+
+        // With a book, the cost comes later, on the bill.
+        cash::opened(town, "10000");
+        assert!(!report().asks().contains(&"amount"));
+        report().send().is(303).follow().ok().says(STRIP);
     });
 }

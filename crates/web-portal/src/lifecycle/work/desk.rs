@@ -141,13 +141,14 @@ fn list_similar_work(lines: &[TaskListRow], ctx: &RequestContext) -> Vec<ListIte
 }
 
 fn is_ordinary_need(task: &ListedPendingTask) -> bool {
-    // A promise is a public text, and the phone can end those that an answer made.
+    // A promise and a job are public texts, and the phone can report on them.
     matches!(
         task.kind,
         PendingTaskKind::NeedSort
             | PendingTaskKind::NeedAnswer
             | PendingTaskKind::AnswerHand
             | PendingTaskKind::PromiseKeep
+            | PendingTaskKind::DoorstepDo
     ) && matches!(task.audience, PendingTaskVisibility::Public | PendingTaskVisibility::Staff)
 }
 

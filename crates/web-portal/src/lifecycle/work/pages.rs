@@ -269,9 +269,7 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
         return super::desk::show_desk(&ctx, &asked).await;
     }
     // The whole list names bills, gifts and people.
-    if ctx.is_desk_only() {
-        return Err(Error::SignIn);
-    }
+    ctx.require_password()?;
 
     let wanted = WorkListParams::from_query(&asked)?;
     let mut loaded = load_work_list(&ctx, &wanted, TASKS_PER_PAGE + 1, true).await?;

@@ -16,6 +16,8 @@ use web::{Mark, MenuEntry, Route, Texts, WayBack};
 
 pub use list::{AnnouncementItemView, list_home_announcements};
 
+const ANNOUNCES: &str = "a notice is public, and sends no text message";
+
 pub(super) const ANNOUNCEMENT_TEXTS: Texts = Texts::public("title plain document original reason").in_templates(
     "programme/announcement/new programme/announcement/correct programme/announcement/end programme/disclosure/",
 );
@@ -24,11 +26,13 @@ pub fn routes() -> Vec<Route> {
     vec![
         Route::get("/announcements", Action::ReadPublic, MenuEntry::Notices, list::list_announcements)
             .with_page_caching(),
-        Route::get("/announcements/new", Action::Announce, MenuEntry::Notices, forms::show_create_form),
+        Route::get("/announcements/new", Action::Announce, MenuEntry::Notices, forms::show_create_form)
+            .open_on_own_phone(ANNOUNCES),
         Route::post("/announcements/new", Action::Announce, forms::new)
             .texts(ANNOUNCEMENT_TEXTS)
             .retires_with(RetirableFeature::Installation)
-            .with_file_uploads(),
+            .with_file_uploads()
+            .open_on_own_phone(ANNOUNCES),
         Route::get("/announcements/{id}/files", Action::Announce, MenuEntry::Notices, files::show_form),
         Route::post("/announcements/{id}/files", Action::Announce, files::publish_or_take_down)
             .way_back(WayBack::Final("way-back-published"))
