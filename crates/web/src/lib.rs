@@ -113,7 +113,7 @@ pub use retired_routes::matches_route;
 pub use route::{Route, add_security_headers, assemble_router, assemble_router_with_timeout};
 pub use route_properties::{AccessLog, Mark, RouteProperties, StoredText, Texts, UndeclaredTexts, collect_properties};
 pub use session::{SESSION_COOKIE, SignedInUser, begin_session, begin_timed_session, end_session, with_session_cookie};
-pub use shown::{SHOWN_FIELD, ShownDigests};
+pub use shown::{SHOWN_FIELD, ShownDigests, encode_shown_content};
 pub use stream::stream_download;
 pub use submitted_form::{PENDING_FORM_FIELD_NAME as SENT, SubmittedForm, list_displayable_values};
 pub use table_upload::{

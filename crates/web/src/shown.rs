@@ -37,6 +37,11 @@ fn digest_content(content: &impl Debug) -> String {
     nibbles.map(|nibble| char::from(b'a' + nibble)).collect()
 }
 
+/// The value of `SHOWN_FIELD` for one of many forms on a page, each of which signs another thing.
+pub fn encode_shown_content(content: &impl Debug) -> String {
+    FormState::default().showing_content(content).value(SHOWN_FIELD).to_owned()
+}
+
 impl ShownDigests {
     /// For a page whose forms edit different fields.
     #[must_use]
@@ -59,7 +64,12 @@ impl ShownDigests {
 
     /// Call it inside the write, with what the page would print now.
     pub fn check_content(&self, current: &impl Debug) -> Result<()> {
-        if self.0.get(CONTENT) == Some(&digest_content(current)) { Ok(()) } else { Err(Error::Changed(Vec::new())) }
+        if self.has_content(current) { Ok(()) } else { Err(Error::Changed(Vec::new())) }
+    }
+
+    /// Like `check_content`, for a page that words its own refusal.
+    pub fn has_content(&self, current: &impl Debug) -> bool {
+        self.0.get(CONTENT) == Some(&digest_content(current))
     }
 
     fn note<'v>(&mut self, name: &str, values: impl Iterator<Item = &'v str>) {
@@ -105,6 +115,18 @@ impl FormState {
         let mut shown = self.read_shown();
         shown.0.insert(CONTENT.to_owned(), digest_content(content));
         self.with_shown(&shown)
+    }
+
+    /// The values of one form of a page.
+    #[must_use]
+    pub fn select_fields(&self, names: &[&str]) -> Self {
+        Self::from_pairs(self.pairs().iter().filter(|(name, _)| names.contains(&name.as_str())).cloned().collect())
+    }
+
+    /// Whether the field was sent with another value than the form showed.
+    pub fn has_edited(&self, name: &str) -> bool {
+        self.all_values(name).next().is_some()
+            && digest_values(self.all_values(name)).as_ref() != self.read_shown().0.get(name)
     }
 
     /// After one form of a page was refused, gives the page's other fields their first values back.

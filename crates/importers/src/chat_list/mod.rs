@@ -438,12 +438,12 @@ impl<'a> ChatListPreview<'a> {
         })
     }
 
-    /// Checks that the preview can be confirmed. `seen` is the digest of the preview that the organiser saw.
+    /// Checks that the preview can be confirmed.
     ///
     /// # Errors
     /// The interpretation has changed since, or no entry is counted.
-    pub fn check_can_be_confirmed(&self, seen: Option<Uuid>) -> Result<(), ChatListRefusal> {
-        if seen != Some(self.seen) {
+    pub fn check_can_be_confirmed(&self, is_as_shown: bool) -> Result<(), ChatListRefusal> {
+        if !is_as_shown {
             return Err(ChatListRefusal::Changed);
         }
         self.counted_statements().next().map(drop).ok_or(ChatListRefusal::Nothing)

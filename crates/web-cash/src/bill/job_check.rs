@@ -70,11 +70,13 @@ fn list_work_checks(tx: &mut Tx<'_>, ctx: &RequestContext, progress: &MatterProg
             heading: job.title.clone(),
             lines: [w.enum_label(job.state), w.join_list(&[&job.doer, &sums])]
                 .into_iter()
-                .chain(
-                    store::build::doorstep::list_agreed_notes(tx, job.talk)?
+                .chain(match job.talk {
+                    Some(talk) => store::build::doorstep::list_agreed_notes(tx, talk)?
                         .iter()
-                        .map(|text| w.t1("job-check-heard", "text", text)),
-                )
+                        .map(|text| w.t1("job-check-heard", "text", text))
+                        .collect(),
+                    None => vec![w.t("doorstep-by-committees")],
+                })
                 .chain(job.note.clone())
                 .collect(),
             action: job.allows(DoorstepStep::Inspect).then(|| format!("{href}/look")),
@@ -138,7 +140,7 @@ fn list_money_checks(
             warnings: detail.warnings(&w, true, ctx.today),
             papers: detail.attachment_views(&w),
             action: one.check_signer_may_sign(SignerRole::Checker, &signer).ok().map(|()| format!("{href}/check")),
-            hidden: Some(("edition", detail.bill.revision_number().to_string())),
+            hidden: Some((web::SHOWN_FIELD, web::encode_shown_content(&detail.bill.revision_number()))),
             button: sign_route_and_button_key(SignerRole::Checker).1,
             href,
             ..CheckView::default()

@@ -66,7 +66,6 @@ struct BillPage {
     rule: Option<String>,
     others: Vec<ListItemLinkView>,
     sign: Option<SignForm>,
-    edition: usize,
     /// Whether the user can approve with the form that notes the agreements.
     approves_with_agreements: bool,
     is_checked: bool,
@@ -292,7 +291,6 @@ pub(super) async fn render_bill_page(
         is_checked: one.checker.is_some(),
         not_received: (one.is_refund() && one.paid.is_some())
             .then(|| web::parts::bill::not_received_href(&found.loaded.ancestors)),
-        edition: one.revision_number(),
         barred: barred.or(lacking).map(|refusal| w.refusal_message(&refusal, &today)),
         bodies: one
             .bodies_yet_to_consent(&facing.review)
@@ -322,7 +320,7 @@ pub(super) async fn render_bill_page(
         steps,
         awaits_bank,
         hand: super::bundle::handover_batches_url(book.id),
-        blank,
+        blank: blank.showing_content(&one.revision_number()),
         sent,
         form,
     };

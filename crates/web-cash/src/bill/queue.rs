@@ -17,7 +17,7 @@ pub(super) struct QueuedBillView {
     pub papers: Vec<BillAttachmentView>,
     pub step: &'static str,
     pub button: String,
-    pub edition: usize,
+    pub shown: String,
 }
 
 pub(super) async fn list_signable_bills(
@@ -72,7 +72,7 @@ pub(super) async fn list_signable_bills(
                     papers: detail.attachment_views(&w),
                     step,
                     button: w.t(button),
-                    edition: one.revision_number(),
+                    shown: web::encode_shown_content(&one.revision_number()),
                 });
             }
         }

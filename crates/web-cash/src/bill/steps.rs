@@ -79,6 +79,14 @@ where
     render_bill_page(ctx, found, Some((name, form))).await
 }
 
+/// A reason why she cannot sign at all comes first, because reading the bill again would not help her.
+fn sign_as_shown(uow: &mut UnitOfWork<'_, '_>, step: &BillStepContext, old: &Bill, role: SignerRole) -> Result<Bill> {
+    let signed = bill::sign_bill(uow, &step.rules, step.id, role)??;
+    let is_as_shown = step.typed.read_shown().has_content(&old.revision_number());
+
+    if is_as_shown { Ok(signed) } else { Err(Error::refused(&BillRefusal::Changed)) }
+}
+
 /// Signs the bill, or returns it with a reason if the `step=back` button was pressed.
 async fn sign_or_decline(ctx: &RequestContext, id: &str, form: FormState, role: SignerRole) -> Result<Response> {
     let found = load_authorised_bill(ctx, id).await?;
@@ -94,9 +102,7 @@ async fn sign_or_decline(ctx: &RequestContext, id: &str, form: FormState, role: 
         if !step.typed.value("reason").trim().is_empty() {
             return Err(Error::refused(&BillRefusal::Undecided));
         }
-        // A signature is valid only if the bill was not rewritten after the signer viewed it.
-        old.check_unchanged_since_viewed(step.typed.value("edition").parse().ok()).refuse()?;
-        Ok(bill::sign_bill(uow, &step.rules, step.id, role)??)
+        sign_as_shown(uow, step, &old, role)
     })
     .await
 }
@@ -138,8 +144,7 @@ pub(super) async fn record_reviewer_agreements(
         if !typed.has_value("step", "approve") || is_passed_up {
             return Ok(agreed);
         }
-        old.check_unchanged_since_viewed(typed.value("edition").parse().ok()).refuse()?;
-        Ok(bill::sign_bill(uow, &step.rules, step.id, SignerRole::Approver)??)
+        sign_as_shown(uow, step, &old, SignerRole::Approver)
     })
     .await
 }

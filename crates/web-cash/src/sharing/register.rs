@@ -14,7 +14,6 @@ use axum::extract::Path;
 use axum::response::Response;
 use civic::cash::cashbook::Cashbook;
 use civic::time::Day;
-use sha2::{Digest, Sha256};
 use store::cash::holding;
 use web::parts::cashbook::load_authorised_cashbook;
 use web::parts::import_upload::{ImportPageConfig, ImportTotal, parse_upload};
@@ -57,11 +56,6 @@ fn plan_changes(
     Ok(compare_with_register(linked, &holding::list_by_book(tx, book.id, Some(today))?))
 }
 
-/// The confirmation carries this, so that it saves what the preview showed.
-fn hash_changes(changes: &RegisterChanges) -> String {
-    civic::hex::encode_hex(&Sha256::digest(format!("{changes:?}")))
-}
-
 pub(super) fn describe_certificate(one: &Certificate, w: &Locale) -> String {
     w.t3("shares-line", "number", &one.number, "holder", &one.holder, "shares", format_hundredths(one.shares))
 }
@@ -102,7 +96,8 @@ fn show_preview(
         "shares",
         format_hundredths(rows.iter().map(|one| one.certificate.shares).sum()),
     )];
-    let mut confirm = vec![("take".to_owned(), hash_changes(changes))];
+    let mut confirm =
+        vec![("take".to_owned(), "1".to_owned()), (web::SHOWN_FIELD.to_owned(), web::encode_shown_content(changes))];
     confirm.extend(["from", "ground"].map(|name| (name.to_owned(), form.value(name).to_owned())));
     if sections.iter().all(|(_, lines)| lines.is_empty()) {
         summary.push(w.t("form-unchanged"));
@@ -158,15 +153,14 @@ pub(super) async fn import_register(
             (Ok(rows), Some(terms)) if form.is_valid() => (rows, terms),
             (read, _) => return build_page(&ctx, &loaded, form, read.err().unwrap_or_default()).render_unprocessable(),
         };
-    let (book, days, seen, own) =
-        (loaded.book.clone(), (from, ctx.today), form.confirmation("take").to_owned(), rows.clone());
-    let answer = if seen.is_empty() {
+    let (book, days, shown, own) = (loaded.book.clone(), (from, ctx.today), form.read_shown(), rows.clone());
+    let answer = if form.confirmation("take").is_empty() {
         ctx.read_transaction(move |tx| plan_changes(tx, &book, &own, days))
             .await
             .and_then(|changes| show_preview(&ctx, &loaded, &rows, &changes, form.clone()))
     } else {
         idempotent_write(&ctx, role, &form, move |uow| {
-            let changes = Some(plan_changes(uow.tx, &book, &own, days)?).filter(|now| hash_changes(now) == seen);
+            let changes = Some(plan_changes(uow.tx, &book, &own, days)?).filter(|now| shown.has_content(now));
             holding::save_changes(
                 uow,
                 book.id,

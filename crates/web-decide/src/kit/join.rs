@@ -52,7 +52,6 @@ struct KitMergePage {
     title: String,
     /// A summary of what will be saved; `None` if no offline events are pending.
     sums: Option<String>,
-    seen: String,
     questions: Vec<MergeConflictView>,
     doubted: Vec<FlaggedText>,
     /// The entered points that wait for review, as (URL, words).
@@ -170,10 +169,9 @@ fn build_merge_page(
             n => w.t1("kit-join-title", "n", n),
         },
         sums: waiting.then_some(sums),
-        seen: loaded.revision(),
         ask_reason: !refused.is_empty() || f.error_for("reason").is_some() || !f.value("reason").is_empty(),
         layout: PageLayout::for_place(ctx, &loaded.ancestors),
-        form: f,
+        form: f.showing_content(&loaded.revision()),
         id,
         meeting,
         questions,
@@ -222,7 +220,6 @@ pub(super) async fn save_merged_meeting(
         answers: parse_conflict_answers(&form),
         left_out: form.all_values("out").map(str::to_owned).collect(),
         recount: w.t("kit-join-recount"),
-        seen: Some(form.value("seen").to_owned()),
         texts,
         reason: reason.clone(),
     };
@@ -230,7 +227,11 @@ pub(super) async fn save_merged_meeting(
     // The closure must return an error to roll back, so it passes the refusals out through this mutex.
     let found = Arc::new(Mutex::new(None));
     let slot = found.clone();
+    let shown = form.read_shown();
     let written = idempotent_write(&ctx, role, &form, move |uow| {
+        if !shown.has_content(&load::load_meeting_offline_kits(uow.tx, id, &rules)?.revision()) {
+            return Err(Error::refused(&OfflineKitRefusal::Changed));
+        }
         match replay::apply_offline_events(uow, &rules, &zone, id, &said)? {
             ReplayOutcome::Entered(to) => Ok(to),
             ReplayOutcome::Refused(refused) => {

@@ -1,7 +1,10 @@
 //! Handlers for the forms on the admin page of an Open311 partner (an organisation whose system exchanges requests with
 //! this one).
 
-use super::pages::{PartnerData, build_partner_page, describe_endpoint_problem, load_partner, service_code_field_name};
+use super::pages::{
+    PartnerData, build_partner_page, describe_endpoint_problem, list_partner_values, load_partner,
+    service_code_field_name,
+};
 use app::blocking::run_blocking;
 use app::intake::open311::client::Open311Client;
 use app::{Error, Result};
@@ -34,13 +37,22 @@ where
     if !form.is_valid() {
         return build_partner_page(ctx, loaded, form.clone()).render_unprocessable();
     }
-    let id = loaded.organisation.id;
-    idempotent_write(ctx, loaded.role, form, move |uow| {
+    let (id, sent) = (loaded.organisation.id, form.clone());
+    let written = idempotent_write(ctx, loaded.role, form, move |uow| {
+        let stored = list_partner_values(partner::find_by_organisation(uow.tx, id)?.as_ref());
+        let is_sent = |name: &str| sent.all_values(if name == "updates" { "address" } else { name }).next().is_some();
+        let names: Vec<&str> = stored.pairs().iter().map(|(name, _)| name.as_str()).chain(["updates"]).collect();
+        let edited: Vec<&str> = names.into_iter().filter(|name| is_sent(name)).collect();
+        sent.read_shown().only(&edited).check(&stored.select_fields(&edited))?;
+
         partner::upsert_partner_settings(uow, id, &change)?;
         outbound::schedule_immediate_retry(uow.tx, id, uow.now)?;
         Ok(format!("/partners/{id}?done={done}"))
     })
-    .await
+    .await;
+
+    let redisplay = async |form| Ok(build_partner_page(ctx, loaded, form));
+    form.clone().respond_or_redisplay_form(written, "form", ctx, redisplay).await
 }
 
 /// Issues a new API key and shows it directly in the response, so that it appears in no URL and no database row.

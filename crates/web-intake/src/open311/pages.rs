@@ -141,27 +141,33 @@ pub(super) fn service_code_field_name(category: Category) -> String {
     format!("offer_{}", category.as_str())
 }
 
-/// Fills the forms that were not submitted with the stored values.
-fn prefill_partner_forms(mut form: FormState, loaded: &PartnerData) -> FormState {
-    let mut stored = Vec::new();
-    stored
-        .extend(loaded.partner.as_ref().and_then(|one| one.fallback).map(|id| ("fallback".to_owned(), id.to_string())));
-    if let Some(one) = loaded.endpoint() {
-        if one.updates && form.all_values("address").next().is_none() {
-            form.push_value("updates", "1");
-        }
-        stored.extend([
-            ("address".to_owned(), one.address.clone()),
-            ("jurisdiction".to_owned(), one.jurisdiction.clone()),
-        ]);
-        stored.extend(
-            Category::ALL
-                .iter()
-                .filter_map(|of| Some((service_code_field_name(*of), one.codes.get(of.as_str())?.clone()))),
+/// The stored values of the page's forms.
+pub(super) fn list_partner_values(partner: Option<&civic::intake::open311::partner::Partner>) -> FormState {
+    let fallback = partner.and_then(|partner| partner.fallback).map(|id| id.to_string());
+    let mut values = FormState::default().with_value("fallback", fallback.unwrap_or_default());
+    let Some(endpoint) = partner.and_then(|partner| partner.endpoint.as_ref()) else { return values };
+
+    values.push_value("address", &endpoint.address);
+    values.push_value("jurisdiction", &endpoint.jurisdiction);
+    if endpoint.updates {
+        values.push_value("updates", "1");
+    }
+    for category in Category::ALL {
+        values.push_value(
+            &service_code_field_name(*category),
+            endpoint.codes.get(category.as_str()).map_or("", |code| code),
         );
     }
-    // A field shows its first value, so the submitted input takes precedence over the stored value.
-    stored.into_iter().fold(form, |form, (name, value)| form.with_value(&name, value))
+    values
+}
+
+/// Fills the forms that were not submitted with the stored values.
+fn prefill_partner_forms(mut form: FormState, loaded: &PartnerData) -> FormState {
+    // An unticked box is not sent, and must not get its stored tick back.
+    if form.all_values("address").next().is_some() && !form.has_value("updates", "1") {
+        form.push_value("updates", "");
+    }
+    form.completed_from(&FormState::default().showing(&list_partner_values(loaded.partner.as_ref())))
 }
 
 pub(super) fn build_partner_page(ctx: &RequestContext, loaded: &PartnerData, form: FormState) -> Page<PartnerPage> {

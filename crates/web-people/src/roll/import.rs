@@ -9,7 +9,6 @@ use app::table_errors::describe_row_errors;
 use app::{Error, Result};
 use askama::Template;
 use axum::response::Response;
-use civic::hex::encode_hex;
 use civic::people::membership::MembershipRefusal;
 use civic::people::place::PlaceNameInput;
 use civic::people::roll_import::{ImportScope, build_changes_from_import_plan};
@@ -191,7 +190,7 @@ async fn save_imported_residents(
     extent: ImportScope,
     since: Option<Day>,
 ) -> Result<Response> {
-    let (id, shown) = (village.own.id, fields.value("digest").to_owned());
+    let (id, shown) = (village.own.id, fields.read_shown());
     let answers = parse_name_answers(fields);
     let to = format!("/roll?village={}", village.own.code);
     idempotent_write(ctx, role, fields, move |uow| {
@@ -207,7 +206,7 @@ async fn save_imported_residents(
         if plan.awaits_answers() {
             return Err(refuse(UNANSWERED_MESSAGE_KEY));
         }
-        if encode_hex(&plan.digest()) != shown || plan.is_empty() {
+        if !shown.has_content(&plan.digest()) || plan.is_empty() {
             return Err(refuse(STALE_PREVIEW_MESSAGE_KEY));
         }
 

@@ -4,7 +4,6 @@ use super::VillageContext;
 use app::Locale;
 use app::table_errors::describe_row_errors;
 use askama::Template;
-use civic::hex::encode_hex;
 use civic::id::{HouseholdId, MembershipId, PlaceId};
 use civic::people::roll_import::balance::{PlaceBalance, RollBalance};
 use civic::people::roll_import::plan::{KnownName, NameAnswer, NameAnswers};
@@ -264,7 +263,7 @@ pub(super) fn build_preview_page(
 
     PreviewPage {
         layout: village.page_layout(ctx),
-        form: form.with_replaced_value("digest", encode_hex(&plan.digest())).with_new_idempotency_key(&ctx.app),
+        form: form.showing_content(&plan.digest()).with_new_idempotency_key(&ctx.app),
         code: village.own.code.to_string(),
         name: village.own.name.clone(),
         is_empty: plan.is_empty(),

@@ -13,7 +13,6 @@ use civic::refusal::Refuse;
 use importers::chat_list::{self as law, ChatListPurpose, ChatListRefusal};
 use std::sync::Arc;
 use target::ChatListTarget;
-use uuid::Uuid;
 use web::{FormState, MenuEntry, RequestContext, Route, idempotent_write, redirect_see_other};
 
 pub(crate) use sums::render_informal_poll_totals;
@@ -123,7 +122,6 @@ async fn preview_or_save_chat_list(
         form.add_error(field, sentence.clone());
     }
     if takes && form.is_valid() {
-        let seen = Uuid::try_parse(form.value("seen")).ok();
         let done = if purpose == ChatListPurpose::Voting {
             review.confirmed.refuse().map(|()| redirect_see_other(&target.prefilled_vote_count_href(review.sums)))
         } else {
@@ -131,7 +129,7 @@ async fn preview_or_save_chat_list(
             idempotent_write(&ctx, target.role, &form, move |uow| {
                 let known = own.load_snapshot(uow.tx, purpose, uow.today)?;
                 let plan = known.build_preview(&list, &sent, &writer.locale());
-                plan.check_can_be_confirmed(seen).refuse()?;
+                plan.check_can_be_confirmed(sent.read_shown().has_content(&plan.seen)).refuse()?;
                 own.save_counted_entries(uow, purpose, &plan, &writer)
             })
             .await
@@ -146,6 +144,6 @@ async fn preview_or_save_chat_list(
         }
     }
     let ok = form.is_valid();
-    let page = page::build_chat_list_page(&ctx, &target, form, Some(review));
+    let page = page::build_chat_list_page(&ctx, &target, form.showing_content(&review.seen), Some(review));
     if ok { page.render_ok() } else { page.render_unprocessable() }
 }

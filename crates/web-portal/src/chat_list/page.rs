@@ -39,7 +39,7 @@ struct EntryRowView {
 /// A preview of the changes that a pasted chat list would make.
 pub(super) struct ChatListReview {
     summary: String,
-    seen: Uuid,
+    pub(super) seen: Uuid,
     button: String,
     asked: Vec<EntryRowView>,
     /// Entries that contradict each other or the project's recorded contributions.
@@ -163,7 +163,7 @@ impl ChatListReview {
             faults: Vec::new(),
             shown: BTreeSet::new(),
             sums: plan.for_against_abstain_counts(),
-            confirmed: plan.check_can_be_confirmed(Uuid::try_parse(form.value("seen")).ok()),
+            confirmed: plan.check_can_be_confirmed(form.read_shown().has_content(&plan.seen)),
         };
         for row in &plan.rows {
             let asks = row.asks_who || row.asks_what;

@@ -96,11 +96,15 @@ fn build_location_form_page(
     })
 }
 
+fn list_point_values(point: Option<GeoPoint>) -> FormState {
+    FormState::default().with_value("map_point", point.map(|point| point.to_string()).unwrap_or_default())
+}
+
 async fn render_location_form(ctx: &RequestContext, loaded: LocationFormData) -> Result<Response> {
     let mut form = FormState::empty(&ctx.app)
         .with_value("map_go", "open")
         .with_value("map_at", loaded.ancestors.first().map(|own| own.code.to_string()).unwrap_or_default())
-        .with_value("map_point", loaded.point.map(|point| point.to_string()).unwrap_or_default());
+        .showing(&list_point_values(loaded.point));
     read_picked_point(ctx, &mut form).await?;
     form.picker.pressed = false;
     build_location_form_page(ctx, &loaded, form).render_ok()
@@ -120,15 +124,17 @@ async fn save_location(ctx: &RequestContext, loaded: LocationFormData, mut form:
     if !form.is_valid() {
         return build_location_form_page(ctx, &loaded, form).render_unprocessable();
     }
-    let (thing, to) = (loaded.thing, loaded.href.clone());
+    let (thing, to, shown) = (loaded.thing, loaded.href.clone(), form.read_shown());
     let written = idempotent_write(ctx, loaded.role, &form, move |uow| {
         match thing {
             LocatedEntityId::Matter(id) => {
                 let living = matter::get_following_merge(uow.tx, id)?;
+                shown.check(&list_point_values(living.point))?;
                 uow.update(&Matter { point, ..living }, AuditVerb::Change)?;
             }
             LocatedEntityId::Facility(id) => {
                 let old = uow.get(id)?;
+                shown.check(&list_point_values(old.sheet.at))?;
                 uow.update(&old.edit(FacilityDetails { at: point, ..old.sheet.clone() }).refuse()?, AuditVerb::Change)?;
             }
         }

@@ -11,11 +11,9 @@ mod sums;
 mod upload;
 
 use app::{Error, Result};
-use civic::hex::encode_hex;
 use civic::people::opening::AccessedDataKind;
 use civic::people::standing::Action;
 use civic::pile::{ScannedBatchRefusal, ScannedSheetPhoto};
-use sha2::{Digest, Sha256};
 use store::{Tx, pile};
 use uuid::Uuid;
 use web::parts::pile::ScanBatchTarget;
@@ -104,18 +102,15 @@ impl ScanBatchState {
     }
 }
 
-/// Hashes the photos. Forms carry the digest, so that a person confirms or deletes exactly what the page showed.
-fn hash_batch_photos(photos: &[ScannedSheetPhoto]) -> String {
-    let mut hasher = Sha256::new();
-    for photo in photos {
-        hasher.update(photo.id.as_bytes());
-        hasher.update(serde_json::to_vec(&photo.reading).unwrap_or_default());
-    }
-    encode_hex(&hasher.finalize())
+/// What a person confirms or deletes: each photo, and what was read on it.
+type ShownPhotos = Vec<(uuid::Uuid, civic::pile::ScanResult)>;
+
+fn list_shown_photos(photos: &[ScannedSheetPhoto]) -> ShownPhotos {
+    photos.iter().map(|photo| (photo.id, photo.reading.clone())).collect()
 }
 
 fn check_photos_unchanged(photos: &[ScannedSheetPhoto], form: &FormState) -> Result<()> {
-    if form.has_value("seen", &hash_batch_photos(photos)) {
+    if form.read_shown().has_content(&list_shown_photos(photos)) {
         Ok(())
     } else {
         Err(Error::refused(&ScannedBatchRefusal::Changed))

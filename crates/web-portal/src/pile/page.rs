@@ -2,7 +2,7 @@
 
 use super::sums::{self, ScanBatchTotalsView};
 use super::upload::FILES_PER_UPLOAD_MAX;
-use super::{PileOf, ScanBatchState, hash_batch_photos, load_scan_batch_target, review, sign_in, signatures, signers};
+use super::{PileOf, ScanBatchState, list_shown_photos, load_scan_batch_target, review, sign_in, signatures, signers};
 use app::Result;
 use askama::Template;
 use axum::extract::Path;
@@ -36,8 +36,7 @@ pub(super) struct ScanBatchPage {
     /// Messages that say which sign-in pages are entered and which are missing.
     pages: Vec<String>,
     sums: ScanBatchTotalsView,
-    /// The digest of the photos, if there are any.
-    seen: Option<String>,
+    has_photos: bool,
     /// Whether the whole batch of scans can be confirmed now (`ready`), and whether the form asks for the number of
     /// paper sheets (`counted`).
     ready: bool,
@@ -99,13 +98,13 @@ pub(super) async fn build_scan_batch_page(
         open: signers::count_open_questions(&target.kind, &pile.photos),
         undo: review::find_mark_to_undo(&pile.photos, &form),
         twin: twins.first().map(|photo| (photo.id.to_string(), w.t1("pile-twin", "n", twins.len()))),
-        seen: any.then(|| hash_batch_photos(&pile.photos)),
+        has_photos: any,
         ready: any && !rows && target.shut.is_none() && law::check_fully_reviewed(&pile.photos).is_ok(),
         counted: matches!(target.kind, ScanBatchKind::Questionnaires(_)),
         waiting,
         pages,
         sums,
-        form,
+        form: form.showing_content(&list_shown_photos(&pile.photos)),
         layout: PageLayout::for_place(ctx, &target.ancestors),
     }))
 }

@@ -3,7 +3,7 @@
 use super::review::find_mark_to_undo;
 use super::sign_in::SignInSheetReviewPage;
 use super::signatures::build_row_view;
-use super::{ScanBatchState, check_photos_unchanged, hash_batch_photos, refusal_message};
+use super::{ScanBatchState, check_photos_unchanged, list_shown_photos, refusal_message};
 use accounting::sharing::distribution::Distribution;
 use accounting::sharing::payout::LineState;
 use app::cash::payout::{Batch, send_batch};
@@ -60,7 +60,7 @@ pub(super) async fn render_review(
             .collect(),
         open: spots.iter().filter(|spot| spot.mark.is_none()).count(),
         new: new.len(),
-        seen: hash_batch_photos(std::slice::from_ref(photo)),
+        shown: list_shown_photos(std::slice::from_ref(photo)),
         undo: find_mark_to_undo(std::slice::from_ref(photo), &form),
         here: target.here.clone(),
         shut: target.shut.clone(),

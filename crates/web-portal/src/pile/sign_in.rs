@@ -1,7 +1,7 @@
 //! Review of a photographed sign-in page against the meeting's voter list. Confirming the page records the attendance.
 
 use super::review::{find_mark_to_undo, jpeg_data_url, row_mark_translation_key};
-use super::{ScanBatchState, check_photos_unchanged, hash_batch_photos, refusal_message};
+use super::{ScanBatchState, check_photos_unchanged, list_shown_photos, refusal_message};
 use app::decide::meeting::writes::{self, AttendanceInput};
 use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
@@ -73,7 +73,7 @@ pub(super) struct SignInSheetReviewPage {
     pub open: usize,
     pub new: usize,
     pub shut: Option<String>,
-    pub seen: String,
+    pub shown: super::ShownPhotos,
     pub undo: Option<String>,
     /// Whether the confirmation form asks for the date on which the sheet was signed.
     pub dated: bool,
@@ -149,7 +149,7 @@ pub(super) async fn render_sign_in_review(
         rows: spots.iter().map(row).collect(),
         open: super::signers::count_open_questions(&target.kind, std::slice::from_ref(photo)),
         new: new.len(),
-        seen: hash_batch_photos(std::slice::from_ref(photo)),
+        shown: list_shown_photos(std::slice::from_ref(photo)),
         undo: find_mark_to_undo(std::slice::from_ref(photo), &form),
         here: target.here.clone(),
         shut: target.shut.clone(),

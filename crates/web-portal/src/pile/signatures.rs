@@ -3,7 +3,7 @@
 
 use super::review::{find_mark_to_undo, jpeg_data_url};
 use super::sign_in::{ScannedRowView, SignInSheetReviewPage};
-use super::{ScanBatchState, check_photos_unchanged, hash_batch_photos, refusal_message};
+use super::{ScanBatchState, check_photos_unchanged, list_shown_photos, refusal_message};
 use app::cash::levy::operations;
 use app::{Error, Locale, OrRefuse, Result};
 use axum::response::Response;
@@ -108,7 +108,7 @@ pub(super) async fn render_signature_review(
         rows: spots.iter().map(row).collect(),
         open: count(None),
         new,
-        seen: hash_batch_photos(std::slice::from_ref(photo)),
+        shown: list_shown_photos(std::slice::from_ref(photo)),
         undo: find_mark_to_undo(std::slice::from_ref(photo), &form),
         here: target.here.clone(),
         shut: target.shut.clone(),

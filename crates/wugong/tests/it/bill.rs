@@ -361,7 +361,7 @@ fn the_bands_of_a_county_count_split_bills_together_and_nobody_pays_the_own_hous
         agree(&mother, &wages);
         let page = mother.get(&wages).ok().shows("refusal-bill-own").omits("bill-sign-approver");
         let key = page.form_ending("/withdraw").value("form").unwrap().to_owned();
-        mother.post(&format!("{wages}/approve"), &[("csrf", &mother.csrf()), ("form", &key), ("edition", "0")]).is(422);
+        mother.post(&format!("{wages}/approve"), &[("csrf", &mother.csrf()), ("form", &key)]).is(422);
         step(&town.staff(StaffRole::Township, town.township), &wages, "approve").send().is(303);
         sign(town, &wages);
         town.visitor().get(&wages).ok().shows("bill-a-person").hides("葛小军");
@@ -395,7 +395,7 @@ fn an_approver_notes_the_agreement_and_signs_with_one_form() {
         step(&town.staff(StaffRole::Supervision, town.village), &bill, "check").send().is(303);
         let form = step(&clerk, &bill, "agreed").tick("in_minutes", "1");
         let form = form.values("body").into_iter().fold(form.clone(), |form, body| form.tick("body", body));
-        assert_ne!(form.clone().forge("edition", "9").press("step", "approve").status, 303);
+        assert_ne!(form.clone().forge(web::SHOWN_FIELD, "").press("step", "approve").status, 303);
         form.press("step", "approve").is(303);
         let paid = step(&clerk, &bill, "pay").set("reference", "ZZ1").send().is(303).follow();
         let next = paid.open("/cashbooks/{id}/bills/new").ok().forms().remove(0);

@@ -67,7 +67,7 @@ fn an_officer_is_reminded_in_november_enters_the_next_year_and_corrects_it() {
         let form = fill_form(town);
         let preview =
             form.send().ok().shows("overlay-unsaved").says("10月1日（周日）至10月8日（周日）").says("放假11天");
-        assert_eq!(preview.form(CALENDAR).press("step", "back").ok().form(CALENDAR).content(), form.content());
+        assert!(preview.form(CALENDAR).press("step", "back").ok().form(CALENDAR).content().ends_with(&form.content()));
         assert_eq!(town.read(store::rules::overlay::list_all), []);
         let page = adopt_form(&form)
             .says("本县2028年的放假安排")

@@ -144,9 +144,7 @@ fn no_random_route_of_spending_passes_its_resolution_threshold_or_signers() {
                     uow.update(&linked, AuditVerb::Change)
                 });
             }
-            let sign = |by: &Visitor, step| {
-                by.insist(&path, &format!("{path}/{step}"), &[("edition", "0")]).status.is_redirection()
-            };
+            let sign = |by: &Visitor, step| by.insist(&path, &format!("{path}/{step}"), &[]).status.is_redirection();
             let is_checked = (n < 5 || draw(6) > 0) && sign(&supervisor, "check");
             let is_approved = sign(approver, "approve");
             // Supervision signs a doorstep job's bill last.
@@ -283,7 +281,7 @@ fn no_label_takes_a_large_bill_past_the_county_or_the_assembly() {
         let path = bill::sent(&form.set("payees", "江远城 150000\n葛长河 150000"));
         bill::step(&town.staff(StaffRole::Supervision, town.village), &path, "check").send().is(303);
         township.get("/work").click("材料及人工").shows("refusal-bill-needs-decided-sum").shows("bill-past-tender");
-        let fields = [("edition", "0"), ("csrf", &township.csrf()), ("form", &town.id::<()>().to_string())];
+        let fields = [("csrf", &*township.csrf()), ("form", &town.id::<()>().to_string())];
         township.post(&format!("{path}/approve"), &fields).is(422);
         for purse in [FundPurpose::Public(None), FundPurpose::Land] {
             let purse = cash.put_in(town, purse, "1000").to.unwrap().purse.to_string();

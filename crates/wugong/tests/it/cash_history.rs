@@ -41,8 +41,9 @@ impl Step {
     /// Its path, and its fields without the form's key and token.
     pub fn form(self, id: BillId, till: TillId, day: &str) -> (String, Vec<(&'static str, String)>) {
         let (till, amount) = (till.to_string(), format!("0.{PAID}"));
+        let first_edition = web::encode_shown_content(&0);
         let (name, fields): (&str, Vec<(&'static str, &str)>) = match self {
-            Self::Approve => ("approve", vec![("edition", "0")]),
+            Self::Approve => ("approve", vec![(web::SHOWN_FIELD, first_edition.as_str())]),
             Self::Return => ("approve", vec![("step", "back"), ("reason", "方数没写")]),
             Self::Pay => {
                 ("pay", vec![("amount", amount.as_str()), ("day", day), ("till", till.as_str()), ("reference", "ZZ1")])

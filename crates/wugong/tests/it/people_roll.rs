@@ -290,7 +290,7 @@ fn a_roll_that_changed_while_it_was_looked_at_is_shown_again() {
         again.form("/roll/import/take").send().is(303);
         list(&visitor).says("在册2户，3人");
         let forged = import(&visitor, "户,姓名,成年\n西巷9号,葛大山,是\n", "additions").ok().form("/roll/import/take");
-        forged.forge("digest", "00").send().is(422);
+        forged.forge(web::SHOWN_FIELD, "").send().is(422);
         list(&visitor).says("在册2户，3人");
     });
 }

@@ -125,7 +125,7 @@ impl<'t> Works<'t> {
     fn pay_through_township(&self, path: &str) {
         bill::step(&self.town.staff(StaffRole::Supervision, self.town.village), path, "check").send().is(303);
         let chair = committee(self.town);
-        chair.force(&format!("{path}/approve"), &[("edition", "0")]).is(422).shows("refusal-bill-late");
+        chair.force(&format!("{path}/approve"), &[]).is(422).shows("refusal-bill-late");
         let row = list_tasks(&self.township, "bill_approve").remove(0);
         assert!(row.contains(">我"), "{row}");
         take_task(&self.township, "bill_approve").form_ending("/approve").send().is(303);

@@ -39,8 +39,6 @@ pub struct MergeDecisions {
     pub reason: Option<String>,
     /// The reason to record for a recount when one phone's vote count replaces another's.
     pub recount: String,
-    /// The revision of the uploads when the page was loaded. `None` accepts whatever has arrived.
-    pub seen: Option<String>,
 }
 
 /// A group of steps of one kind that were refused for the same reason.
@@ -342,7 +340,7 @@ pub fn apply_offline_events(
     said: &MergeDecisions,
 ) -> Result<ReplayOutcome> {
     let loaded = load_meeting_offline_kits(uow.tx, id, rules)?;
-    if !loaded.has_pending_offline_events() || said.seen.as_ref().is_some_and(|seen| *seen != loaded.revision()) {
+    if !loaded.has_pending_offline_events() {
         return Err(Error::refused(&OfflineKitRefusal::Changed));
     }
     let mut merged = merge_offline_events(&loaded.phones, &loaded.ground, &said.answers, zone, uow.now);

@@ -85,15 +85,9 @@ impl Bill {
         next.filter(|_| matches!(self.state, BillState::Signing | BillState::Approved | BillState::Paid))
     }
 
-    /// The number of times the bill was rewritten. The signature form submits it, to detect a rewrite since the page
-    /// was loaded.
+    /// The number of times the bill was rewritten. Nothing else changes what a signature vouches for.
     pub fn revision_number(&self) -> usize {
         self.notes.iter().filter(|note| note.kind == BillHistoryEntryKind::Rewritten).count()
-    }
-
-    /// Rejects a signature if the bill was rewritten after the signer viewed it.
-    pub fn check_unchanged_since_viewed(&self, seen: Option<usize>) -> Result<(), BillRefusal> {
-        if seen == Some(self.revision_number()) { Ok(()) } else { Err(BillRefusal::Changed) }
     }
 
     /// Refuses a signer who is out of turn, has signed already, or would gain from the payment.

@@ -59,8 +59,6 @@ struct CalendarPreviewPage {
     source: String,
     days: CalendarDateRangesView,
     replaced: Option<ReplacedCalendarView>,
-    /// Names the replaced calendar, so that the adoption notices if another one came in between.
-    replaced_version: String,
 }
 
 /// The calendar that a new one replaces.
@@ -289,22 +287,22 @@ pub(crate) async fn submit_calendar_form(ctx: RequestContext, mut form: FormStat
     if !form.has_value("step", "adopt") {
         let page = CalendarPreviewPage {
             layout: PageLayout::new(&ctx),
-            form,
+            form: form.showing_content(&format_version_in_force(&force, calendar.year)),
             title: w.bilingual_label_text(&title).to_owned(),
             summary: format_calendar_summary(&w, &calendar),
             source: format_calendar_source(&w, &calendar),
             days: format_calendar_days(&w, &calendar),
             replaced: force.find_calendar(calendar.year).map(|(_, old)| build_replaced_view(&w, old, &calendar)),
-            replaced_version: format_version_in_force(&force, calendar.year),
         };
         return Page(page).render_ok();
     }
-    let (app, county_name, previewed) = (ctx.app.clone(), ctx.county.name.clone(), form.value("replaces").to_owned());
+    let (app, county_name, previewed) = (ctx.app.clone(), ctx.county.name.clone(), form.read_shown());
     let written = idempotent_write(&ctx, role, &form, move |uow| {
         // Reload the rules inside the transaction, so that two officers who adopt at the same time get different
         // version numbers.
         let rules = app.load_rules_uncached(uow.tx)?;
-        if format_version_in_force(&rules.rules_in_force_at(&[root], uow.today), calendar.year) != previewed {
+        if !previewed.has_content(&format_version_in_force(&rules.rules_in_force_at(&[root], uow.today), calendar.year))
+        {
             return Err(Error::refused(&AdoptionRefusal::StalePreview));
         }
         let (pack, activation) = build_next_pack_version(&rules, &calendar, &title, &county_name, root, uow.today)?;

@@ -238,6 +238,12 @@ fn find_requested_pack_version<'r>(rules: &'r Rules, form: LocalRulesForm, f: &F
     }
 }
 
+/// The newest version of the pack that the form would replace. `None` before the first.
+fn find_newest_version(rules: &Rules, form: LocalRulesForm, fields: &FormState) -> impl std::fmt::Debug + use<> {
+    let name = form.fixed_pack_name().unwrap_or_else(|| fields.value("pack"));
+    rules.packs().iter().filter(|pack| pack.name == name).map(|pack| pack.version).max()
+}
+
 /// Shows the form, prefilled with an earlier version, the county's current settings, or the built-in suggested values.
 async fn show_local_rules_form(ctx: &RequestContext, form: LocalRulesForm, asked: &FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
@@ -291,7 +297,8 @@ async fn show_local_rules_form(ctx: &RequestContext, form: LocalRulesForm, asked
         );
     }
     let f = settings.iter().flat_map(setting_to_fields).fold(f, |f, (name, value)| f.with_replaced_value(&name, value));
-    build_form_page(ctx, form, f, proposed).await?.render_ok()
+    let newest = find_newest_version(&rules, form, &f);
+    build_form_page(ctx, form, f.showing_content(&newest), proposed).await?.render_ok()
 }
 
 fn setting_to_fields(setting: &EditableRuleSetting) -> Vec<(String, String)> {
@@ -418,8 +425,10 @@ async fn submit_local_rules_form(ctx: &RequestContext, form: LocalRulesForm, mut
         return build_form_page(ctx, form, f, false).await?.render_unprocessable();
     }
     let answer = if f.has_value("step", "adopt") {
-        let app = ctx.app.clone();
+        let (app, sent) = (ctx.app.clone(), f.clone());
         let done = idempotent_write(ctx, role, &f, move |uow| {
+            sent.read_shown().check_content(&find_newest_version(&app.load_rules_uncached(uow.tx)?, form, &sent))?;
+
             let adopted = drafts.iter().map(|draft| adopt_draft(uow, &app, draft, at)).collect::<Result<Vec<_>>>()?;
             let first = adopted.first().ok_or(Error::Malformed)?;
             Ok(format!("/rules/{}?v={}&done=1", first.pack, first.version))
@@ -431,6 +440,12 @@ async fn submit_local_rules_form(ctx: &RequestContext, form: LocalRulesForm, mut
         let versions: Result<Vec<_>> = drafts.iter().map(|draft| build_next_pack_version(&rules, draft, at)).collect();
         versions.and_then(|new| render_preview(ctx, form, &f, &rules, new, (path.as_slice(), place_name.as_str())))
     };
+
+    if matches!(answer, Err(Error::Changed(_))) {
+        // Her next preview lists what she would replace.
+        let newest = find_newest_version(&rules, form, &f);
+        f = f.showing_content(&newest);
+    }
     f.respond_or_redisplay_form(answer, "source", ctx, |f| build_form_page(ctx, form, f, false)).await
 }
 
@@ -485,7 +500,7 @@ fn render_preview(
         typed: f
             .pairs()
             .iter()
-            .filter(|(name, _)| !["csrf", "form", "step"].contains(&name.as_str()))
+            .filter(|(name, _)| !["csrf", "form", "step", web::SHOWN_FIELD].contains(&name.as_str()))
             .cloned()
             .collect(),
     };
