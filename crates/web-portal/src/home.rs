@@ -91,12 +91,16 @@ const FEATURE_CANDIDATES_MAX: u32 = 6;
 const MAP_SIZE_PIXELS: atlas::MapPoint = [360.0, 240.0];
 /// Maximum number of child places shown on the home page.
 const CHILD_PLACES_MAX: u32 = 200;
+/// How long after its last day a vote stays on the home page.
+const RESULT_SHOWN_DAYS: i32 = 21;
 
 struct HomeData {
     ancestors: Vec<Place>,
     counts: MatterCounts,
     waits: Vec<ListedPendingTask>,
     own_need: Option<PendingTaskView>,
+    /// The same for everybody who lives here, so that the page tells nobody who voted.
+    results: Vec<(civic::id::PollId, String)>,
     featured: Option<(ListedMatter, Option<PhotoPair>)>,
     news: Vec<ListedAnnouncement>,
     places: Vec<Place>,
@@ -110,14 +114,18 @@ fn load_home_data(tx: &mut Tx<'_>, ctx: &RequestContext, ancestors: Vec<Place>) 
     let (id, w) = (own.id, ctx.locale());
     let within = PlaceListScope::from_ancestors(&ancestors);
     let path: Vec<PlaceId> = ancestors.iter().map(|place| place.id).collect();
-    let (counts, waits, news, places, candidates, brands) = tx.pipeline_reads(|tx| {
+    let is_her_home = ctx.signed.as_ref().is_some_and(|signed| signed.home_place_ids().first() == Some(&id));
+    let is_hamlet = own.kind.level() == PlaceLevel::Hamlet;
+    let results_since = is_her_home.then(|| ctx.today.plus_days(-RESULT_SHOWN_DAYS));
+    let (counts, waits, news, results, places, candidates, brands) = tx.pipeline_reads(|tx| {
         Ok::<_, Error>((
             matter::count_by_state(tx, within)?,
             agenda::load_place_pending_tasks(tx, ctx, id)?,
             announced(tx, &path, ctx.today)?,
-            place::list_children(tx, id, ctx.today, "", CHILD_PLACES_MAX)?,
+            results_since.map(|since| store::decide::poll::list_fresh_results(tx, &path, since)).transpose()?,
+            if is_hamlet { Vec::new() } else { place::list_children(tx, id, ctx.today, "", CHILD_PLACES_MAX)? },
             list_feature_candidates(tx, within)?,
-            (own.kind.level() != PlaceLevel::Hamlet).then(|| load_place_brands(tx, own, &w, ctx.today)).transpose()?,
+            (!is_hamlet).then(|| load_place_brands(tx, own, &w, ctx.today)).transpose()?,
         ))
     })?;
     let matters = candidates.iter().map(|one| &one.matter).chain(brands.iter().flat_map(|all| &all.matters));
@@ -127,7 +135,6 @@ fn load_home_data(tx: &mut Tx<'_>, ctx: &RequestContext, ancestors: Vec<Place>) 
     // The candidate with the newest photos is featured, or else the first one.
     let pair = pairs.into_iter().find(|pair| candidates.iter().any(|one| one.matter.id == pair.matter));
     let featured = candidates.into_iter().find(|one| pair.as_ref().is_none_or(|pair| pair.matter == one.matter.id));
-    let is_her_home = ctx.signed.as_ref().is_some_and(|signed| signed.home_place_ids().first() == Some(&id));
     let own_need = if is_her_home { load_own_need(tx, ctx)? } else { None };
     let outlines = load_township_outlines(tx, &ancestors, &places, MAP_SIZE_PIXELS)?;
 
@@ -135,6 +142,7 @@ fn load_home_data(tx: &mut Tx<'_>, ctx: &RequestContext, ancestors: Vec<Place>) 
         counts,
         waits,
         own_need,
+        results: results.unwrap_or_default(),
         featured: featured.map(|one| (one, pair)),
         news,
         places,
@@ -266,6 +274,14 @@ async fn render_place(ctx: &RequestContext, ancestors: Vec<Place>) -> Result<Res
     let own_page = format!("/p/{}", own.code);
     let layout = PageLayout::for_place(ctx, &loaded.ancestors);
     let day = ctx.today;
+
+    let mut upcoming = take_upcoming(&mut tasks, &loaded.news, ctx);
+    upcoming.lines.extend(loaded.results.iter().map(|(id, title)| PendingTaskView {
+        href: format!("/polls/{id}"),
+        title: w.t1("poll-told-about", "title", title),
+        ..PendingTaskView::default()
+    }));
+
     Page(HomePage {
         brands: loaded.brands,
         own_need: loaded.own_need,
@@ -286,7 +302,7 @@ async fn render_place(ctx: &RequestContext, ancestors: Vec<Place>) -> Result<Res
         weekday: w.weekday(&day),
         near,
         bare: near && counts.count_matching(ProgressFilter::Anywhere) == 0,
-        upcoming: take_upcoming(&mut tasks, &loaded.news, ctx),
+        upcoming,
         finished_count: counts.count_matching(ProgressFilter::Finished),
         late_count: tasks.owed.iter().filter(|task| task.late).count(),
         tasks,

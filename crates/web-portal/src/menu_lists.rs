@@ -47,7 +47,7 @@ async fn show_board(ctx: RequestContext, Path(code): Path<String>) -> Result<Res
 async fn list_consultations(ctx: RequestContext, asked: FormState) -> Result<Response> {
     ctx.authorise(&[], Visibility::Public)?;
     let before = Uuid::try_parse(asked.value("after")).ok();
-    let query = ListQuery::parse(&asked).without_export();
+    let query = ListQuery::parse(&asked);
     let (ancestors, found) = read_at_requested_place(&ctx, &asked, move |tx, own, ancestors| {
         let within = find_village(ancestors).unwrap_or(own).id;
         query.load(
@@ -65,12 +65,13 @@ async fn list_consultations(ctx: RequestContext, asked: FormState) -> Result<Res
     let head = Head::new(w.enum_label(MenuEntry::Consultations));
     let mut list = List::new(&ctx, head, &build_list_address("/surveys", &ancestors), words, found);
     list.set_cursor(|here, last| here.with("after", last.id));
+    list.page.file_name = Some("consultations".to_owned());
     list.page.add_places_down_to_villages(&ancestors, move_to_place).await?;
 
-    list.add_column(Column::title("column-title"), |row| {
+    list.add_column(Column::title("column-title").exported_as("list-title"), |row| {
         Cell::new(&row.title).linked(format!("/{}s/{}", row.kind.as_str(), row.id))
     });
-    list.add_column(Column::state("column-state"), |row| {
+    list.add_column(Column::state("column-state").exported_as("list-state"), |row| {
         let is_open = row.state == "open";
         let key = if is_open && row.until < ctx.today {
             "consultations-awaits-result".to_owned()
@@ -79,9 +80,9 @@ async fn list_consultations(ctx: RequestContext, asked: FormState) -> Result<Res
         };
         Cell::new(w.t(&key)).tagged(web::pattern::TagKind::open_if(is_open))
     });
-    list.add_column(Column::fact("column-kind"), |row| w.enum_label(row.kind));
-    list.add_column(Column::fact("column-place"), |row| row.place_name.clone());
-    list.add_column(Column::fact("column-until"), |row| row.until);
+    list.add_column(Column::fact("column-kind").exported_as("list-kind"), |row| w.enum_label(row.kind));
+    list.add_column(Column::fact("column-place").exported_as("list-place"), |row| row.place_name.clone());
+    list.add_column(Column::fact("column-until").exported_as("list-until"), |row| row.until);
     list.respond(PageLayout::for_place(&ctx, &ancestors)).await
 }
 

@@ -151,6 +151,19 @@ pub fn list_with_results(tx: &mut Tx<'_>, place: PlaceId, rows_max: u32) -> Resu
     )
 }
 
+/// Lists the votes with a public result that ended on `since` or later, at one of the places of `path`.
+pub fn list_fresh_results(tx: &mut Tx<'_>, path: &[PlaceId], since: Day) -> Result<Vec<(PollId, String)>> {
+    let [own, parent, grandparent, root] = crate::pad_id_list(path);
+
+    tx.fetch_all(
+        sql!(
+            "SELECT id, title FROM poll WHERE county_id = $1 AND place_id IN ($2, $3, $4, $5) AND state = 'closed'
+                 AND until_on >= $6 AND ballots >= $7 ORDER BY until_on DESC, id DESC LIMIT 3"
+        ),
+        args![own, parent, grandparent, root, since, BALLOTS_TO_SHOW_RESULT_MIN],
+    )
+}
+
 /// Returns how a voter has taken part, and their picks if they voted online.
 pub fn get_participation(tx: &mut Tx<'_>, poll: PollId, voter: Uuid) -> Result<(VoterParticipation, Vec<usize>)> {
     let rows: Vec<(Option<String>,)> = tx.fetch_all(

@@ -18,7 +18,7 @@ use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
 use civic::decide::promise::Promise;
 use civic::id::{AccountId, NeedId, PlaceId, SurveyId};
-use civic::intake::answer::AnswerDelivery;
+use civic::intake::answer::{AnswerDelivery, ReplyChannel};
 use civic::intake::need::{Need, NeedEntryPoint, NeedOutcome, NeedState, NeedStep};
 use civic::lifecycle::matter::{Matter, MatterStep};
 use civic::people::organisation::Organisation;
@@ -53,6 +53,8 @@ pub(super) struct NeedData {
     /// The organisations to which the need can be referred.
     pub(super) offices: Vec<Organisation>,
     answer: Option<AnswerDelivery>,
+    /// Whether a new card or phone of the raiser would not show the answer that waits for her there.
+    is_hidden_from_new_sign_in: bool,
     media_type: Option<String>,
     helper: Option<String>,
     owner: Option<String>,
@@ -140,6 +142,9 @@ pub(super) async fn load_need(ctx: &RequestContext, id: NeedId) -> Result<NeedDa
             });
             Ok(NeedData {
                 answer: if need.reply.is_some() || !need.is_open() { answer::find_by_need(tx, need.id)? } else { None },
+                is_hidden_from_new_sign_in: need.reply_channel == ReplyChannel::Site
+                    && !need.is_open()
+                    && !app::intake::need::is_shown_to_any_sign_in(tx, &need, today)?,
                 is_proposal: app::intake::proposal::find_live_proposal(tx, &need)?.is_some(),
                 names_user: user.map(|user| is_account_named(tx, user, &need, today)).transpose()?.unwrap_or_default(),
                 helper: find_account_name(tx, need.helper)?,
@@ -397,7 +402,9 @@ fn build_need_page(
     };
     let private = need.is_confidential();
     let stays_private = need.is_household_affair() && !need.must_become_public() && need.door != NeedEntryPoint::Danger;
-    let outcomes = need.list_outcomes(living);
+    let mut outcomes = need.list_outcomes(living);
+    // A proposal is answered in public.
+    outcomes.retain(|outcome| !loaded.is_proposal || *outcome != civic::intake::need::NeedOutcome::Answered);
     let comeback = ComebackView::new(need, &w, today).filter(|_| need.awaits_answer_to_comeback());
     let matter = living.number.as_ref().map(|number| NeedMatterView {
         href: format!("/m/{number}"),
@@ -444,7 +451,11 @@ fn build_need_page(
         earlier_reply: need.answer_with_reason().filter(|_| may_read_private_parts(ctx, need, &path)),
         comeback,
         answer: build_answer_view(need, loaded.answer.as_ref(), &w, today),
-        arrival: loaded.answer.as_ref().map(|one| w.join_list(&[&w.enum_label(one.channel), &w.enum_label(one.state)])),
+        arrival: loaded.answer.as_ref().map(|one| {
+            let state =
+                if loaded.is_hidden_from_new_sign_in { w.t("answer-needs-slip") } else { w.enum_label(one.state) };
+            w.join_list(&[&w.enum_label(one.channel), &state])
+        }),
         same: loaded.same.as_ref().filter(|_| loaded.may_merge).and_then(|m| SimilarMatterView::new(m, &w, true)),
         has_likely_duplicate: !loaded.alikes.are_only_near && !loaded.alikes.matters.is_empty(),
         alikes: loaded.alikes.matters.iter().filter_map(alike).collect(),

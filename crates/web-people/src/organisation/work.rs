@@ -135,8 +135,10 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
     let (mut lines, dangers) = read.await?;
     let goes_on = truncate_to_page(&mut lines, TASKS_PER_PAGE);
     let (answers_for, more) = responsibility::list_organisation_responsibilities(&ctx, id, None).await?;
+    let is_preparing = loaded.noun.state == civic::people::organisation::OrganisationState::Preparing;
     let mut actions =
-        vec![(format!("/organisations/{id}/activity"), "activity-new"), ("/offers/new".to_owned(), "offer-new")];
+        Vec::from_iter((!is_preparing).then(|| (format!("/organisations/{id}/activity"), "activity-new")));
+    actions.push(("/offers/new".to_owned(), "offer-new"));
     let is_organiser = loaded.noun.organises_residents_at(&loaded.place_path());
     let offers = [
         (is_organiser, "/talks/call", "talk-call"),
@@ -163,7 +165,9 @@ pub(super) async fn show_work_list(ctx: RequestContext, asked: FormState) -> Res
         more,
         contact: loaded.noun.contact.clone().unwrap_or_else(|| ctx.locale().t("office-phone-none")),
         actions,
-        layout: loaded.page_layout(&ctx),
+        layout: loaded
+            .page_layout(&ctx)
+            .barring_with_reasons("begin", is_preparing.then(|| ctx.locale().t("office-preparing"))),
     };
     Page(page).render_ok()
 }
@@ -188,7 +192,9 @@ pub(super) async fn update_contact(ctx: RequestContext, form: FormState) -> Resu
         let old = uow.get(id)?;
         shown.check(&list_contact_values(old.contact.as_deref()))?;
 
-        uow.update(&old.update_name_and_contact(&old.name, &contact)?, AuditVerb::Change)?;
+        let parent = old.parent.map(|id| uow.get(id)).transpose()?;
+        let entry = civic::people::organisation::OrganisationForm { contact: &contact, ..old.to_form(parent.as_ref()) };
+        uow.update(&old.correct(&entry)?, AuditVerb::Change)?;
         Ok(format!("{WORK_LIST_PATH}?saved=1"))
     })
     .await;

@@ -401,7 +401,8 @@ fn a_refused_proposal_shows_the_reason_and_its_matter() {
         let need = crate::need::row(town, civic::lifecycle::code::ReceiptCode::parse(&slip[3..15]).unwrap());
 
         let form = crate::need_work::outcome_form(&committee(town), &need).set("outcome", "refused");
-        form.set("own_affair", "0").set("reply", "树根会把坎撑裂").send().is(303);
+        assert_eq!(form.values("outcome"), ["do", "discuss", "refused"]);
+        form.set("reply", "树根会把坎撑裂").send().is(303);
         town.visitor().get(&page).ok().says("树根会把坎撑裂").open("/m/{number}").ok().shows("status-declined");
     });
 }

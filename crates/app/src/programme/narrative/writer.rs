@@ -124,8 +124,10 @@ impl<'a, 't> Writer<'a, 't> {
 
     pub(super) fn name_month(&self, day: Day) -> String {
         match self.w.lang {
-            crate::Lang::Zh => self.w.t1("place-month", "n", i64::from(day.month())),
-            crate::Lang::En => self.w.format_month_range(&day, &day),
+            crate::Lang::Zh if day.year() == self.report.until.year() => {
+                self.w.t1("place-month", "n", i64::from(day.month()))
+            }
+            crate::Lang::Zh | crate::Lang::En => self.w.format_month_range(&day, &day),
         }
     }
 

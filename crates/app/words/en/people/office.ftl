@@ -6,6 +6,7 @@ office-acting = You act for { $name }
 office-answers-for = Responsibilities
 office-remits = Needs that come here
 office-own = Your organisation
+office-preparing = This organisation is still being set up. It can record activities and call yard meetings once the office that registered it marks it as established.
 office-public-page = Your public page
 office-contact = Change the contact
 office-contact-text = Everybody reads it. It also stands on the slips of the needs that you hold.

@@ -6,6 +6,7 @@ office-acting = 您代表{ $name }办事
 office-answers-for = 负责事项
 office-remits = 本单位负责的反映
 office-own = 本单位
+office-preparing = 本组织还在筹备中。登记单位把状态改为“已成立”以后，才能登记活动、发起屋场会。
 office-public-page = 公开页面
 office-contact = 修改联系方式
 office-contact-text = 大家都看得到，也会写在反映人的查询条上。

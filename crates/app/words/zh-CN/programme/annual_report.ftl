@@ -149,7 +149,10 @@ annual-changed-since = 统计以后有更正，现在不算在内
 refusal-annual-month = 请选已经开始的月份。
 refusal-annual-published = 这一版已经发布了。
 annual-period-shorter = 已经公开的那一版写到了更晚的月份，更正不能比它短。
-annual-title-part = { $name }{ $year }年前{ $month }个月共同缔造工作总结
+annual-title-part = { $name }{ $year }年{ $month ->
+    [1] 1月
+   *[other] 1至{ $month }月
+}共同缔造工作总结
 annual-nothing-to-correct = 这一年的总结还没有公开过，不是更正，这里请留空。
 annual-figure-waiting_proposals = 人数够了还没办的提议、联名
 annual-count-waiting_proposals = 人数够了还没办的提议、联名{ $n }条

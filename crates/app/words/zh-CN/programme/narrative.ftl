@@ -30,7 +30,10 @@ annual-heading-next_steps = 下一步工作打算
 annual-marks = “{ $text }”
 annual-place-gap = { "" }
 annual-whole-year = { $year }年
-annual-first-months = { $year }年前{ $month }个月
+annual-first-months = { $year }年{ $month ->
+    [1] 1月
+   *[other] 1至{ $month }月
+}
 annual-summary = { $period }，{ $name }开展共同缔造工作
 annual-summary-programme = { $period }，{ $name }组织实施{ $list }
 annual-tell-results = 办成群众身边的实事{ $n }件

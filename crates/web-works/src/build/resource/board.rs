@@ -100,7 +100,7 @@ pub(super) async fn show_board(ctx: RequestContext, asked: FormState) -> Result<
     let counts = VIEWS.map(|(side, _)| RowCount::of_length(rows.iter().filter(|row| is_in(row, side)).count()));
     rows.retain(|row| is_in(row, side));
     let total = RowCount::of_length(rows.len());
-    let found = ListQuery::parse(&asked).without_export().select(rows, &|row| row.title.clone());
+    let found = ListQuery::parse(&asked).select(rows, &|row| row.title.clone());
 
     let area = find_area(&ancestors)?;
     let here = build_list_address("/offers", &ancestors).with("side", side);
@@ -108,11 +108,14 @@ pub(super) async fn show_board(ctx: RequestContext, asked: FormState) -> Result<
     let mut list = List::new(&ctx, build_head(&ctx, &area.name), &here, words, found.with_counts(total, counts.into()));
     list.set_views("side", VIEWS.map(|(side, key)| (side.to_owned(), w.t(key))).into());
 
-    list.add_column(Column::title("column-title"), |row| Cell::new(&row.title).linked(row.href.clone()));
-    list.add_column(Column::SUBTITLE, |row| row.kind.clone());
-    list.add_column(Column::fact("column-party"), |row| row.party.clone());
-    list.add_column(Column::fact("column-agreed"), |row| row.agreed.clone());
-    list.add_column(Column::fact("column-until"), |row| row.until);
+    list.page.file_name = Some("offers".to_owned());
+    list.add_column(Column::title("column-title").exported_as("list-title"), |row| {
+        Cell::new(&row.title).linked(row.href.clone())
+    });
+    list.add_column(Column::SUBTITLE.exported_as("list-kind"), |row| row.kind.clone());
+    list.add_column(Column::fact("column-party").exported_as("column-party"), |row| row.party.clone());
+    list.add_column(Column::fact("column-agreed").exported_as("column-agreed"), |row| row.agreed.clone());
+    list.add_column(Column::fact("column-until").exported_as("list-until"), |row| row.until);
     list.respond(PageLayout::for_place(&ctx, &ancestors)).await
 }
 
