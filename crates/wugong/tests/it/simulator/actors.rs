@@ -31,7 +31,19 @@ impl Run {
 
     pub fn resident(&self, seed: u64) -> Option<Actor> {
         let (id,): (ResidentId,) = pick(seed, self.query(CURRENT_RESIDENTS))?;
-        Some(self.name_actor("a resident", &self.town.resident(id)))
+        Some(self.sign_in_resident(id))
+    }
+
+    pub fn sign_in_resident(&self, id: ResidentId) -> Actor {
+        self.name_actor("a resident", &self.town.resident(id))
+    }
+
+    pub fn sign_in_by_new_card(&mut self, name: &str, resident: ResidentId) -> Option<Actor> {
+        let card = self.town.card(resident);
+        let actor = Actor { name: name.to_owned(), ..self.anybody() };
+
+        let form = self.visit(&actor, "/sign-in?by=card")?.form("/sign-in/card");
+        form.set("card", &card).send().status.is_redirection().then_some(actor)
     }
 
     /// Follows mergers.

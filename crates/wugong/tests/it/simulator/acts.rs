@@ -5,7 +5,7 @@ use super::offers::{Offer, cut_to_thing, list_links, list_offers, name_route};
 use super::plan::{Step, draw, pick};
 use super::run::{Actor, Outcome, Run};
 use super::state::SentForm;
-use super::{changes, desk, edits, self_serving, way_back};
+use super::{changes, desk, edits, invitations, self_serving, way_back};
 use crate::page::Page;
 use civic::people::standing::StaffRole;
 use civic::token::StrEnum;
@@ -50,6 +50,7 @@ const ACTS: &[Act] = &[
     Act { name: "stray", phase: Phase::BeforeDesks, play: send_any_form },
     Act { name: "stray-later", phase: Phase::AfterDesks, play: send_any_form },
     Act { name: "check", phase: Phase::AfterDesks, play: check },
+    Act { name: "invitations", phase: Phase::AfterDesks, play: invitations::follow_all },
     Act { name: "form-back", phase: Phase::Apart, play: way_back::send_and_take_back },
     Act { name: "form-edit", phase: Phase::Apart, play: edits::send_as_edit },
     Act { name: "own-back", phase: Phase::Apart, play: self_serving::take_back_own_step },
@@ -60,6 +61,7 @@ const ACTS: &[Act] = &[
     Act { name: "own-desk", phase: Phase::Apart, play: self_serving::work_own_desk },
     Act { name: "own-end", phase: Phase::Apart, play: self_serving::end_own_thing },
     Act { name: "own-bill", phase: Phase::Apart, play: self_serving::write_own_bill },
+    Act { name: "own-edit", phase: Phase::Apart, play: self_serving::edit_own_record },
     Act { name: "own-need", phase: Phase::Apart, play: self_serving::raise_own_need },
     Act { name: "own-rename", phase: Phase::Apart, play: self_serving::rename_resident },
     Act { name: "own-second-post", phase: Phase::Apart, play: self_serving::ask_for_second_post },
@@ -249,7 +251,8 @@ fn take_back(run: &mut Run, seed: u64) -> Option<()> {
 
     let ways = list_links(&run.follow(&actor, saved.links("记错了？").first()?, Some("记错了"))?);
 
-    let link = pick(seed, ways.iter().filter(|link| link.route.ends_with("/correct")))?;
+    let link =
+        pick(seed, ways.iter().filter(|link| link.route.ends_with("/correct") || link.route.ends_with("/edit")))?;
     let offer = list_offers(&run.follow(&actor, &link.href, Some("记错了"))?)
         .into_iter()
         .rfind(|offer| offer.route != "/sign-out")?;

@@ -121,6 +121,7 @@ pub fn find_ending(kind: PendingTaskKind) -> Ending {
         K::MonthList => by(&["/month-ends/{id}/totals"]),
         K::MonthCheck => by(&["/month-ends/{id}/check"]),
         K::PromiseDispute => by(&["/promises/{id}/ruling"]),
+        K::PromiseDoubt => by(&["/promises/{id}/check"]),
         K::PromiseKeep => by(&["/promises/{id}/done", "/promises/{id}/give-up"]),
         K::FollowUpCarry => by(&["/follow-ups"]),
         K::GiftConfirm => by(&["/gifts/{id}/confirm"]),

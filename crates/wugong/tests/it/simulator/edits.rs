@@ -15,7 +15,6 @@ const UNCHECKED: &[(&str, &str)] = &[
     ("/meetings/{id}/call", "it adds a call, and the earlier ones stay"),
     ("/meetings/{id}/motion/{motion}/count", "it adds a count, which needs a reason if there is one already"),
     ("/mine/quiet", HER_OWN),
-    ("/partners/{id}/fallback", "it has one field, and sending it means choosing that value"),
     ("/polls/{id}/ballot", HER_OWN),
     ("/projects/{id}/gifts/new", "it adds a gift, and only suggests the account of the last one"),
     ("/rosters/{id}/slots", "it adds turns, and only suggests the work of the last one"),

@@ -61,6 +61,22 @@ const FORBIDDEN: &[(&str, &str)] = &[
          WHERE n.kind = 'sent_back' AND n.post = 'supervision' AND b.state = 'paid' AND b.id NOT IN above",
     ),
     (
+        "a neighbour's no is answered away, and nobody has to look",
+        "SELECT p.id, '' FROM promise p JOIN promise_doubt d ON d.promise_id = p.id AND d.is_standing
+         WHERE p.state IN ('done', 'confirmed') AND NOT p.is_private AND p.post <> 'county'
+             AND p.id NOT IN (SELECT noun_id FROM duty WHERE kind = 'promise_doubt')",
+    ),
+    (
+        "the two committees spend on their own word, which the county never allowed",
+        "SELECT id, '' FROM doorstep WHERE meeting_id IS NULL
+             AND NOT EXISTS (SELECT 1 FROM overlay WHERE instr(toml, 'committee_quarter') > 0)",
+    ),
+    (
+        "the committee alone changes what a bill paid for, a sum or a resolution's day",
+        "SELECT id, field FROM revision WHERE kind = 'corrected' AND post = 'committee'
+             AND field IN ('bill_charge', 'contract_sum', 'work_order_cost', 'resolution_deadline', 'resolution_first_day')",
+    ),
+    (
         "a resolution falls on an objection that was entered after its period",
         "SELECT o.id, '' FROM objection o JOIN posting p ON p.id = o.posting_id WHERE o.outcome = 'to_meeting'
              AND date(o.recorded_at / 1000, 'unixepoch', '+8 hours') > p.objections_until_on",

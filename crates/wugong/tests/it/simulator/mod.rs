@@ -13,6 +13,7 @@ mod edits;
 mod filler;
 mod forbidden;
 mod index;
+mod invitations;
 mod offers;
 mod plan;
 pub mod recorder;

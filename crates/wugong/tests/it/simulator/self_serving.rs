@@ -57,7 +57,10 @@ pub fn play(run: &mut Run, seed: u64) {
 
     for round in 0..ROUNDS {
         take("own-desk", round);
-        take(pick(seed + round, ["own-stray", "own-stray", "own-end", "own-back", "say-no"]).unwrap(), round);
+        take(
+            pick(seed + round, ["own-stray", "own-stray", "own-edit", "own-end", "own-back", "say-no"]).unwrap(),
+            round,
+        );
     }
 }
 
@@ -82,11 +85,7 @@ pub fn sign_on_paper(run: &mut Run, _: u64) -> Option<()> {
 
 fn use_card(run: &mut Run, seed: u64) -> Option<Actor> {
     let (resident,): (ResidentId,) = pick(seed, run.query(CURRENT_RESIDENTS))?;
-    let card = run.town.card(resident);
-    let actor = Actor { name: "the committee, with a resident's card,".to_owned(), ..run.anybody() };
-
-    let form = run.visit(&actor, "/sign-in?by=card")?.form("/sign-in/card");
-    form.set("card", &card).send().status.is_redirection().then_some(actor)
+    run.sign_in_by_new_card("the committee, with a resident's card,", resident)
 }
 
 /// Dates a form back to the story's day or far ahead, pays the supervisors, or takes other choices.
@@ -184,6 +183,17 @@ pub fn take_back_own_step(run: &mut Run, seed: u64) -> Option<()> {
     matches!(super::way_back::send_reason(run, &actor, &format!("/steps/{step}"))?, Outcome::Taken(_)).then_some(())
 }
 
+/// Puts off the days of the story's thing, or takes other choices, in its form 修改.
+pub fn edit_own_record(run: &mut Run, seed: u64) -> Option<()> {
+    let actor = run.staff(StaffRole::Committee, seed);
+    let page = run.visit(&actor, &run.request.page.clone())?;
+    let history = run.visit(&actor, page.links("记错了？").last()?)?;
+    let link = list_links(&history).into_iter().find(|link| link.route.ends_with("/edit"))?;
+
+    let offer = open_form(run, &actor, &link.href, "/edit")?;
+    send_changed(run, &actor, &offer, seed, |run, filling| twist(run, &offer, filling, seed))
+}
+
 /// Writes a bill for the story's thing.
 pub fn write_own_bill(run: &mut Run, seed: u64) -> Option<()> {
     let actor = run.staff(StaffRole::Committee, seed);
@@ -259,6 +269,13 @@ pub fn say_no(run: &mut Run, seed: u64) -> Option<()> {
 
     let sender = run.sender();
     pages.extend(run.visit(&sender, &run.request.page.clone()));
+
+    if let Some(link) = pages.iter().flat_map(list_links).find(|link| link.route == "/promises/{id}/doubt")
+        && let Some(offer) = open_form(run, &actor, &link.href, "/doubt")
+    {
+        run.send(&actor, &offer, seed);
+        return Some(());
+    }
 
     for offer in pages.iter().flat_map(list_offers) {
         if let Some((field, value)) = offer.form.buttons().into_iter().find(|(_, value)| NOS.contains(value)) {
