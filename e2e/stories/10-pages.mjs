@@ -78,6 +78,8 @@ const UNSEEN = {
   "/q/{code}": "for whoever has the slip of a question, as in the story of the corners",
   "/clearances/{id}": "after the check stopped a text; the story of the wording does that",
   "/removal/{code}": "the slip of a request to take words down, as in the story of the wording",
+  "/doubts/{code}": "the slip of a neighbour's no; the stories over HTTP open it",
+  "/promises/{id}/doubt": "for a resident of the place, after finished work; the stories over HTTP open it",
   "/removals/{id}": "after such a request, as in the story of the wording",
   "/faults/{id}/photo": "the demo reports no fault with a photo",
   "/promises/{id}/photo": "the demo keeps no promise with a photo; the story of the promises takes one",

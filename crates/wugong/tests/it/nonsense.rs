@@ -53,7 +53,7 @@ const OF_FACTORS: [&str; 7] = [
 ];
 
 /// Forms of a button and no text, which come up only after steps; why nothing here takes them.
-const LATER: [(&str, &str); 75] = [
+const LATER: [(&str, &str); 80] = [
     ("/steps/{id}", "until the next entry of its thing: sent in the stories of steps"),
     ("/roll/household/{household}/end", "once a household is empty: sent in the stories of the roll"),
     ("/projects/{id}/gifts/new", "until the final account is posted: sent in the stories of contributions"),
@@ -75,6 +75,11 @@ const LATER: [(&str, &str); 75] = [
     ("/bills/{id}/bank", "only after a restore; nothing is typed"),
     ("/departures", "only while a departure waits; nothing is typed"),
     ("/mine/departure", "only while a departure waits; nothing is typed"),
+    ("/roll/person/{resident}/scheduled", "only while a day is still to come: scheduled.rs"),
+    ("/standings/scheduled", "as above"),
+    ("/promises/{id}/doubt", "for a neighbour of finished work; nothing is typed"),
+    ("/promises/{id}/check", "while a neighbour's no stands; nothing is typed"),
+    ("/doubts/{code}/lift", "as above"),
     ("/roll/person/{resident}/stay", "only while a departure waits; nothing is typed"),
     ("/surveys/{id}/dispute", "only for a household that staff entered; nothing is typed"),
     ("/surveys/{id}/retype", "only with more answers than households; nothing is typed"),

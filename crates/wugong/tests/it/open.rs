@@ -96,7 +96,7 @@ const ALONE: &[(&str, &[&str])] = &[
     ),
     (
         "what somebody finds with the code of a slip",
-        &["/s/{code}", "/s/{code}/slip", "/s/{code}/photo", "/q/{code}", "/reports/{code}"],
+        &["/s/{code}", "/s/{code}/slip", "/s/{code}/photo", "/q/{code}", "/reports/{code}", "/doubts/{code}"],
     ),
     ("a picture, to whose address the answer of its doorstep job leads", &["/doorstep/{id}/photo/{n}"]),
     ("a file as it was sent", &["/announcements/{id}/files/{file}"]),

@@ -51,8 +51,15 @@ const DEMO_LIMITS: &[(&str, u64)] = &[
 ];
 
 /// The export streams its file. The others check their code in a write, so that parallel guesses cannot outrun the limit.
-const READ_TWICE: [&str; 6] =
-    ["/reports/{code}", "/s/{code}", "/s/{code}/slip", "/record/export", "/removal/{code}", "/q/{code}"];
+const READ_TWICE: [&str; 7] = [
+    "/doubts/{code}",
+    "/reports/{code}",
+    "/s/{code}",
+    "/s/{code}/slip",
+    "/record/export",
+    "/removal/{code}",
+    "/q/{code}",
+];
 
 /// Asks for a page, and says by how much it exceeds its limits.
 pub fn measure_page(town: &Town, route: &str, ask: impl Fn() -> Page) -> (Page, Option<String>) {
