@@ -212,15 +212,6 @@ pub struct ResponsesPerChannel {
     pub paper: i64,
 }
 
-/// Returns the first and the last day of the quarter that contains `day`.
-pub fn quarter_bounds(day: Day) -> (Day, Day) {
-    let first_month = day.month() - (day.month() - 1) % 3;
-    let first = Day::new(day.year(), first_month, 1).unwrap_or(day);
-    let next = first.plus_days(93);
-    let end = Day::new(next.year(), next.month(), 1).map_or(next, |after| after.plus_days(-1));
-    (first, end)
-}
-
 /// The bytes of a published JSON file.
 pub fn to_file(value: &impl Serialize) -> String {
     serde_json::to_string(value).unwrap_or_default()

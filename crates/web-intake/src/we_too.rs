@@ -19,6 +19,7 @@ use store::people::{membership, place};
 use store::{RowWithExtraColumn, Tx, UnauditedWriteReason};
 use uuid::Uuid;
 use web::parts::own_data::list_own_visible_row_ids;
+use web::pattern::Obstacle;
 use web::{
     FormState, ListItemLinkView, MenuEntry, Page, PageLayout, RequestContext, Route, idempotent_unaudited_write,
 };
@@ -75,7 +76,7 @@ struct SupportMatterButton {
     /// The form's idempotency key and CSRF token, if the current user may support the matter.
     keys: Option<(String, String)>,
     said: bool,
-    obstacle: Option<String>,
+    obstacle: Option<Obstacle>,
     visitor: bool,
 }
 
@@ -107,7 +108,10 @@ pub fn render_support_button(
     let lacks_household = may && open && !said && resident.is_some_and(|resident| !resident.has_household);
 
     let button = SupportMatterButton {
-        obstacle: lacks_household.then(|| w.refusal_message(&law::WeTooRefusal::NoHousehold, &ctx.today)),
+        obstacle: lacks_household.then(|| Obstacle {
+            reasons: vec![w.refusal_message(&law::WeTooRefusal::NoHousehold, &ctx.today)],
+            way_on: None,
+        }),
         href: format!("/m/{}/we-too", matter.number.as_ref().ok_or(Error::NotFound)?),
         count: law::public_supporter_count(load_if(has_supporters, || {
             we_too::count_supporting_households(tx, matter.id)

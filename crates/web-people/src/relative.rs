@@ -52,7 +52,6 @@ struct RelativesPage {
     delegations: Vec<Delegation>,
     /// Empty unless the user is on a roll.
     tasks: Vec<(String, String)>,
-    obstacle: Option<String>,
     address: String,
 }
 
@@ -106,8 +105,7 @@ async fn build_page(ctx: &RequestContext, form: FormState, saved: bool) -> Resul
     let refusal = check_room_for_relative(delegations.iter().filter(|one| !one.helps).count()).err();
 
     Ok(Page(RelativesPage {
-        obstacle: refusal.map(|refusal| ctx.locale().refusal_message(&refusal, &ctx.today)),
-        layout: PageLayout::new(ctx),
+        layout: PageLayout::new(ctx).barring("add", &refusal),
         form,
         saved,
         delegations,

@@ -3,6 +3,7 @@
 //! crates, `web`, `app` and the crates below them, but not on `api` or `site`.
 
 mod chat_list;
+mod earlier_need;
 mod help;
 mod home;
 mod lifecycle;

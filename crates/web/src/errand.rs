@@ -29,7 +29,7 @@ pub struct DelegatedTaskContinuesMarker;
 
 /// Prefixes of routes that never act on a resident's behalf, whatever their action: the helper's own pages, and pages
 /// opened with a receipt (slip) code.
-const NON_DELEGATED_ROUTE_PREFIXES: [&str; 3] = ["/helper", "/s/", "/q/"];
+const NON_DELEGATED_ROUTE_PREFIXES: [&str; 4] = ["/helper", "/s/", "/q/", "/doubts/"];
 
 /// Runs a route's handler, applying the errand rules if a helper acts for a resident.
 pub(super) async fn run_with_delegated_task_guard(

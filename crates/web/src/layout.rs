@@ -72,6 +72,8 @@ pub struct PageLayout {
     pub menu: Menu,
     /// The matter to which the page belongs.
     pub matter: Option<Link>,
+    /// Why forms of this page are missing, by the page's own names for them.
+    pub obstacles: std::collections::BTreeMap<&'static str, crate::pattern::Obstacle>,
     pub offers_next_task: bool,
     /// The history in which staff can correct the thing on this page.
     pub way_back: Option<String>,
@@ -174,6 +176,7 @@ impl PageLayout {
             opinion: crate::parts::need::build_procedure_feedback_url(&ctx.path),
             menu,
             matter: None,
+            obstacles: std::collections::BTreeMap::new(),
             offers_next_task: super::next_task::should_offer_next_task(ctx),
             history: None,
             way_back: crate::parts::revision::find_way_back_href(ctx),

@@ -1,13 +1,14 @@
 use super::july;
 use crate::refusal::SurveyRefusal as R;
 use crate::satisfaction::{SurveyForm, draft_satisfaction_survey};
-use crate::survey::{ResponsesPerChannel, SamplingFrame, Survey, SurveyState, SurveyStep, quarter_bounds};
+use crate::survey::{ResponsesPerChannel, SamplingFrame, Survey, SurveyState, SurveyStep};
 use crate::tally::{Fieldwork, Tally};
 use civic::evaluate::survey::{parse_rating_counts, serialise_rating_counts};
 use civic::lifecycle::code::PublicNumber;
 use civic::lifecycle::matter::Category;
 use civic::lifecycle::matter::{Matter, create_public_matter};
 use civic::stage::{Stage, StageCondition, StageRefusal};
+use civic::time::quarter_bounds;
 use civic::time::{Day, Timestamp};
 use civic::token::StrEnum;
 use uuid::Uuid;

@@ -49,8 +49,6 @@ struct BundlesPage {
     layout: PageLayout,
     form: FormState,
     at: String,
-    /// Why no bundle can be taken.
-    obstacle: Option<String>,
     taken: Vec<BundleView>,
 }
 
@@ -105,13 +103,12 @@ async fn build_bundles_page(
     let taken = taken.await?.iter().map(|(seal, one)| build_bundle_view(ctx, one, *seal)).collect();
 
     let books = ctx.read_transaction(move |tx| Ok(store::cash::export::list_book_ids(tx, id)?)).await?;
-    let obstacle = books.is_empty().then(|| ctx.locale().refusal_message(&AuditBundleRefusal::NoBook, &ctx.today));
 
     Ok(Page(BundlesPage {
-        layout: PageLayout::for_place(ctx, ancestors),
+        layout: PageLayout::for_place(ctx, ancestors)
+            .barring("make", books.is_empty().then_some(&AuditBundleRefusal::NoBook)),
         form,
         at: own.code.to_string(),
-        obstacle,
         taken,
     }))
 }

@@ -34,7 +34,6 @@ struct BillFormPage {
     back: String,
     action: String,
     lead: String,
-    obstacle: Option<String>,
     /// The bill's existing attachments.
     papers: Vec<BillAttachmentView>,
     purses: Vec<(String, String)>,
@@ -130,7 +129,12 @@ async fn build_form_page(
         .map(|item| (item.as_str().to_owned(), w.enum_label(*item)));
     let lines = ground.lines.iter().map(|name| (name.clone(), name.clone()));
     Ok(Page(BillFormPage {
-        layout: PageLayout::for_place(ctx, &loaded.ancestors),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors).barring(
+            "write",
+            &(loaded.book.check_takes_typed_bills(ctx.today).err().map(BillRefusal::Cash))
+                .or((!ground.open).then_some(BillRefusal::NotOpen))
+                .filter(|_| old.is_none()),
+        ),
         title: w.t(if old.is_some() { "bill-correct" } else { "bill-new" }),
         about: w.join_list(&[
             &loaded.name(&w),
@@ -143,10 +147,6 @@ async fn build_form_page(
             (None, ApprovalPath::Short) => w.enum_label(ApprovalPath::Short),
             (None, _) => w.t("bill-new-lead"),
         },
-        obstacle: (loaded.book.check_takes_typed_bills(ctx.today).err().map(BillRefusal::Cash))
-            .or((!ground.open).then_some(BillRefusal::NotOpen))
-            .filter(|_| old.is_none())
-            .map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         papers: old.map(|old| build_attachment_views(old, &photos, &w)).unwrap_or_default(),
         purses: ground.purses.iter().filter_map(purse).collect(),
         items: if ground.item.is_some() {

@@ -53,8 +53,6 @@ struct ManageLevyPage {
     uses: Vec<(String, String)>,
     is_stopped: bool,
     steps: Vec<LevyStep>,
-    /// Why a draft cannot be posted as it is, or why a resolution cannot adopt the plan.
-    obstacle: Option<String>,
     requests: Vec<ListItemLinkView>,
     more: usize,
 }
@@ -141,15 +139,15 @@ async fn build_manage_page(
         .collect();
 
     Ok(Page(ManageLevyPage {
+        layout: if one.state == LevyState::Draft {
+            layout.barring("next", &one.publish_plan(&rules.rules_in_force_at(&path, today)).err())
+        } else {
+            layout.barring("next", &unfit)
+        },
         refund: web::parts::bill::build_bill_items(ctx, &path, refund.as_slice()),
         waiting: (waiting > 0)
             .then(|| w.refusal_message(&civic::cash::levy::LevyRefusal::Waiting { n: waiting }, &today)),
         steps: one.list_steps(|action| ctx.is_allowed(action, &path)),
-        obstacle: if one.state == LevyState::Draft {
-            one.publish_plan(&rules.rules_in_force_at(&path, today)).err().map(|why| w.refusal_message(&why, &today))
-        } else {
-            unfit.map(|why| w.refusal_message(&why, &today))
-        },
         contents: load_summary_view(ctx, loaded).await?,
         forms: MultiFormState::new(ctx, form).showing_content(&one.plan),
         state: one.state.as_str(),
@@ -162,7 +160,6 @@ async fn build_manage_page(
         choices,
         requests,
         more,
-        layout,
         frame,
     }))
 }

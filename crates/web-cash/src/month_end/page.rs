@@ -72,7 +72,6 @@ pub(super) struct MonthPage {
     here: String,
     month: String,
     lead: String,
-    obstacles: Vec<String>,
     tills: Vec<ReconciliationView>,
     bills: Vec<ListItemLinkView>,
     links: Vec<(String, String)>,
@@ -131,7 +130,7 @@ pub(super) fn build_month_page(
         SupervisionVerdict::ALL.iter().filter(|_| checks).map(|one| (one.as_str().to_owned(), w.enum_label(*one)));
     let shown = compared.iter().filter(|one| !one.idle || (open && one.till.is_open()));
     Page(MonthPage {
-        layout: PageLayout::for_place(ctx, &loaded.ancestors),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors).barring("close", &obstacles),
         name: loaded.name(&w),
         months: format!("{book}/months"),
         here: month_end_href(end.id),
@@ -151,7 +150,6 @@ pub(super) fn build_month_page(
         bills: web::parts::bill::build_bill_items(ctx, &path, bills),
         keeps: found.can_edit(ctx),
         closes: found.can_edit(ctx) && obstacles.is_empty() && agency.is_none() && loaded.book.ended_on.is_none(),
-        obstacles: obstacles.iter().map(|refusal| w.refusal_message(refusal, &today)).collect(),
         verdicts: verdicts.collect(),
         remarks: end
             .check

@@ -46,8 +46,6 @@ pub(super) struct AccountReconciliationPage {
     till: ReconciliationView,
     bank: bool,
     keeps: bool,
-    /// Why no closing balance can be typed yet.
-    balance_obstacle: Option<String>,
     exported: bool,
     notes: Vec<String>,
     problems: Vec<String>,
@@ -130,6 +128,8 @@ pub(super) async fn build_reconciliation_page(
     let notes = load_bank_export_notes(ctx, found).await?;
     let skipped = form.value("after").parse().unwrap_or(0).min(compared.pairs.len());
     Ok(Page(AccountReconciliationPage {
+        layout: PageLayout::for_place(ctx, &loaded.ancestors)
+            .barring("balance", &end.check_takes_balance(ctx.today).err()),
         pairs: build_pair_views(ctx, &compared.pairs, skipped).await?,
         next_pairs: Some(skipped + PAIRS_PER_PAGE).filter(|next| *next < compared.pairs.len()),
         loose: shown
@@ -137,13 +137,11 @@ pub(super) async fn build_reconciliation_page(
             .filter(|_| compared.matched.is_some())
             .map(|(_, one)| (one.key.clone(), describe_line(one, ctx)))
             .collect(),
-        layout: PageLayout::for_place(ctx, &loaded.ancestors),
         back: month_end_href(end.id),
         month: month_name(&w, end.month),
         till: build_reconciliation_view(end, compared, &w, ctx.today),
         bank: compared.till.kind == CashOrBankKind::Bank,
         keeps: found.can_edit(ctx),
-        balance_obstacle: end.check_takes_balance(ctx.today).err().map(|why| w.refusal_message(&why, &ctx.today)),
         exported: !notes.is_empty(),
         unmatched_title: w.t(if compared.matched.is_some() { "month-unmatched" } else { "month-likely" }),
         unmatched: shown.map(|(at, one)| build_unmatched_line_view(ctx, found, at, one)).collect(),

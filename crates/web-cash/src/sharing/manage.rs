@@ -31,8 +31,6 @@ pub(super) struct ManagePage {
     /// Whose turn it is, and for what.
     next: String,
     steps: Vec<DistributionStep>,
-    /// Why the plan cannot go on.
-    obstacles: Vec<String>,
     bases: Vec<(String, String)>,
     resolutions: Vec<(String, String)>,
     /// Each resolution that does not adopt the plan, with the reason.
@@ -155,7 +153,7 @@ pub(super) async fn build_manage_page(
     }
 
     Ok(Page(ManagePage {
-        layout: PageLayout::for_place(ctx, &data.loaded.ancestors),
+        layout: PageLayout::for_place(ctx, &data.loaded.ancestors).barring("next", &obstacles),
         forms,
         data: data.clone(),
         facts: super::page::list_facts(data, &w),
@@ -173,7 +171,6 @@ pub(super) async fn build_manage_page(
             .first()
             .filter(|_| lacks_members && data.allows(ctx, Action::KeepRoll))
             .map(|village| format!("/roll/members?village={}&as=collective", village.code)),
-        obstacles: obstacles.iter().map(|why| w.refusal_message(why, &today)).collect(),
         unchecked_bill: data
             .bill
             .as_ref()

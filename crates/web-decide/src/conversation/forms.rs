@@ -99,8 +99,6 @@ struct AnswerPage {
     /// Link to the next page of statements.
     others: Option<String>,
     faults: Vec<String>,
-    /// Why the resident cannot add a statement.
-    obstacle: Option<String>,
 }
 
 /// Builds one page of the answer form. `from` is the offset of the page's first statement among the approved
@@ -125,6 +123,7 @@ async fn build_answer_page(
     let some = shown.iter().skip(from).take(STATEMENTS_PER_PAGE);
     let here = loaded.href();
     Ok(Page(AnswerPage {
+        layout: PageLayout::for_place(ctx, &loaded.about.ancestors).barring("add", &obstacle),
         title: loaded.one.title.clone(),
         said: w.t3(
             "conversation-progress",
@@ -139,10 +138,8 @@ async fn build_answer_page(
         says: StatementStance::ALL.iter().map(|say| (say.as_str().to_owned(), w.enum_label(*say))).collect(),
         others: (from + STATEMENTS_PER_PAGE < shown.len()).then(|| format_next_page_url(&here, from, &form)),
         faults: law::StatementDeclineReason::ALL.iter().map(|fault| w.enum_label(*fault)).collect(),
-        obstacle: obstacle.map(|why| w.refusal_message(&why, &ctx.today)),
         here,
         form,
-        layout: PageLayout::for_place(ctx, &loaded.about.ancestors),
     }))
 }
 

@@ -91,14 +91,11 @@ struct AttendancePage {
     state: String,
     open: bool,
     can_open: bool,
-    /// What the opening still waits for.
-    open_obstacle: Option<String>,
     tally: String,
     missing: String,
     enough: bool,
     /// The motions that hold up the close.
     open_motions: usize,
-    close_obstacle: Option<String>,
     figure: (u32, u32, u32),
     units: Vec<AttendanceRowView>,
     parts: Vec<FilterTabView>,
@@ -298,8 +295,13 @@ async fn render_attendance_page(
     };
 
     let page = AttendancePage {
+        layout: PageLayout::for_place(ctx, &loaded.ancestors)
+            .barring_with_reasons(
+                "close",
+                if open_motions == 0 { find_close_obstacle(ctx, &loaded).await? } else { None },
+            )
+            .barring("open", &open_obstacle),
         open_motions,
-        close_obstacle: if open_motions == 0 { find_close_obstacle(ctx, &loaded).await? } else { None },
         kit: crate::kit_shell::render_kit_download_offer(ctx, &loaded.meeting, &loaded.place_path())?,
         id: loaded.meeting.id.to_string(),
         title: loaded.title(),
@@ -326,7 +328,6 @@ async fn render_attendance_page(
         close_form: ctx.new_idempotency_key(),
         open,
         can_open,
-        open_obstacle: open_obstacle.map(|why| w.refusal_message(&why, &ctx.today)),
         tally,
         missing,
         enough,
@@ -335,7 +336,6 @@ async fn render_attendance_page(
         open_form,
         fault,
         said,
-        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }

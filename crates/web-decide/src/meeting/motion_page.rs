@@ -65,9 +65,6 @@ struct MotionsPage {
     present: String,
     motions: Vec<MotionView>,
     said: Option<String>,
-    obstacle: Option<String>,
-    /// Why no motion can get its first count.
-    count_obstacle: Option<String>,
     form: FormState,
     matters: Vec<(String, String)>,
     options: Vec<(String, String)>,
@@ -273,6 +270,10 @@ pub(super) async fn render_motions_page(
         |id| loaded.matters.iter().find(|m| several && m.id == id).and_then(|m| m.title.as_deref()).unwrap_or_default();
     let page =
         MotionsPage {
+            layout: PageLayout::for_place(ctx, &loaded.ancestors)
+                .barring_with_reasons("count", count_obstacle)
+                .leading_on("count", format!("/meetings/{}/photos", loaded.meeting.id), "obstacle-go-photos")
+                .barring_with_reasons("put", obstacle),
             id: loaded.meeting.id.to_string(),
             title: loaded.title(),
             state: w.enum_label(loaded.meeting.state),
@@ -294,10 +295,7 @@ pub(super) async fn render_motions_page(
             open,
             motions,
             said,
-            obstacle,
-            count_obstacle,
             form,
-            layout: PageLayout::for_place(ctx, &loaded.ancestors),
         };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }

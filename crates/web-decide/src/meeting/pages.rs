@@ -29,7 +29,7 @@ use civic::rules::{DecisionBody, ProxyRule, RuleRef, Rules, RulesInForce, VoteCo
 use civic::steps::Steps;
 use civic::time::Day;
 use civic::title::Title;
-use web::parts::matter_link::link_matter;
+use web::parts::matter_link::link_living_matters;
 use web::parts::revision::{self};
 use web::pattern::{Link, Record, RecordSubject};
 use web::{FormState, Page, PageLayout, RequestContext, redirect_see_other};
@@ -208,6 +208,7 @@ pub(super) async fn show_meeting(ctx: RequestContext, Path(id): Path<String>, as
     let chat =
         crate::meeting::chat_sums::render_meeting_straw_polls(&ctx, &loaded.meeting, &loaded.place_path()).await?;
     let Page(mut page) = build_meeting_page(&ctx, &loaded, (&points, revised), &rules)?;
+    page.record.related.splice(..0, link_living_matters(&ctx, &loaded.matters).await?);
     add_grounds_to_motions(&ctx, &loaded, &mut page.motions).await?;
     let subject = RecordSubject { noun: EntityKind::Meeting, id: id.uuid(), matter: None };
     page.record.load_next_step_and_history(&ctx, subject).await?;
@@ -360,7 +361,6 @@ fn build_record(ctx: &RequestContext, loaded: &MeetingData, w: &Locale) -> Resul
     record.offer_page(coming_day.is_some(), format!("/meetings/{id}/calendar.ics"), "meeting-calendar");
     record.offer_page(!loaded.calls.is_empty(), format!("/meetings/{id}/notice"), "meeting-notice-print");
 
-    record.related.extend(loaded.matters.iter().filter_map(|matter| link_matter(matter, w)));
     if let Some(before) = meeting.reconvened_from {
         record.add_related(format!("/meetings/{before}"), "meeting-before");
     }
@@ -393,7 +393,7 @@ fn build_meeting_page(
 
     let mut record = build_record(ctx, loaded, &w)?;
     let corrections = revision::build_history_link(ctx, RevisablePageKind::Talk, meeting.id, &path, revised);
-    record.corrections = corrections.filter(|_| !points.is_empty());
+    record.corrections = corrections.filter(|_| meeting.has_begun());
 
     let page = MeetingPage {
         record,

@@ -39,8 +39,6 @@ struct ManagePanelPage {
     people: i64,
     open: bool,
     lists: bool,
-    /// Why the lists cannot be published yet.
-    obstacle: Option<String>,
     put_off: bool,
     draw: bool,
     asked: String,
@@ -95,13 +93,13 @@ async fn build_manage_page(
     });
 
     Ok(Page(ManagePanelPage {
+        layout: PageLayout::for_place(ctx, &loaded.about.ancestors).barring_with_reasons("lists", obstacle),
         title: one.title.clone(),
         here: loaded.href(),
         said: app::decide::panel::describe_panel_state(one, &w, today),
         people: one.booked.as_ref().map_or(people, |booked| booked.people),
         open: one.on(today).allows(PanelStep::Volunteer),
         lists: put_off && today > one.until,
-        obstacle,
         put_off,
         draw: one.on(today).allows(PanelStep::Draw),
         asked: asked.to_owned(),
@@ -111,7 +109,6 @@ async fn build_manage_page(
         drawn,
         done: form.has_value("done", "1"),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.about.ancestors),
     }))
 }
 

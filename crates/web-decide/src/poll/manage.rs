@@ -35,8 +35,6 @@ struct ManagePollPage {
     /// Whether paper ballots can be typed in.
     sheets: bool,
     close: bool,
-    /// Why the votes cannot be counted yet.
-    obstacle: Option<String>,
     tied: bool,
     paper: PaperBallotsView,
     asked: String,
@@ -63,12 +61,12 @@ async fn build_manage_page(
     ctx.set_access_log_subjects(found.iter().map(|one| one.id.uuid()));
 
     Ok(Page(ManagePollPage {
+        layout: PageLayout::for_place(ctx, &loaded.about.ancestors).barring("close", &papers.check_reconciled().err()),
         title: one.title.clone(),
         here: loaded.href(),
         open: one.on(today).allows(PollStep::Vote),
         sheets: one.on(today).allows(PollStep::TypeSheets),
         close: one.on(today).allows(PollStep::Count),
-        obstacle: papers.check_reconciled().err().map(|why| ctx.locale().refusal_message(&why, &today)),
         tied: one.on(today).allows(PollStep::BreakTie),
         paper: PaperBallotsView::new(&ctx.locale(), one, &papers),
         asked: asked.to_owned(),
@@ -76,7 +74,6 @@ async fn build_manage_page(
         people: found.into_iter().map(ResidentMatchView::from).collect(),
         done: form.has_value("done", "1"),
         form,
-        layout: PageLayout::for_place(ctx, &loaded.about.ancestors),
     }))
 }
 

@@ -110,7 +110,6 @@ struct NewResolutionPage {
     number: String,
     action: String,
     motions: Vec<(String, String)>,
-    obstacle: Option<String>,
     gaps: Vec<MissingPriorStepView>,
     prepare: String,
     has_open_yes: bool,
@@ -135,14 +134,12 @@ fn build_new_resolution_page(ctx: &RequestContext, passed: &NewResolutionData, f
         })
         .collect();
     NewResolutionPage {
+        layout: PageLayout::for_place(ctx, &passed.ancestors)
+            .with_matter(&passed.matter)
+            .barring("resolve", passed.obstacle.as_ref().filter(|_| form.is_valid())),
         action: format!("/m/{number}/resolve"),
         has_open_yes: passed.has_open_yes,
         // A refused form stays, with what was typed.
-        obstacle: passed
-            .obstacle
-            .as_ref()
-            .filter(|_| form.is_valid())
-            .map(|refusal| w.refusal_message(refusal, &ctx.today)),
         prepare: format!("/m/{number}/prepare"),
         motions,
         gaps: chosen
@@ -150,7 +147,6 @@ fn build_new_resolution_page(ctx: &RequestContext, passed: &NewResolutionData, f
             .unwrap_or_default(),
         number,
         form,
-        layout: PageLayout::for_place(ctx, &passed.ancestors).with_matter(&passed.matter),
     }
 }
 

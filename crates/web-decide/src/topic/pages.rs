@@ -89,7 +89,6 @@ struct PrepareTopicPage {
     title: String,
     topic_open: bool,
     topic_state: String,
-    topic_obstacle: Option<String>,
     options: Vec<OptionView>,
     steps: Vec<RecordedPriorStepView>,
     gaps: Vec<String>,
@@ -332,10 +331,10 @@ async fn render_prepare_page(ctx: &RequestContext, number: &str, came: RejectedF
     });
     let topic_refusal = loaded.matter.advance_to_state(DecisionStageState::Topic).err().filter(|_| standing.is_none());
     let page = PrepareTopicPage {
-        topic_obstacle: topic_refusal.map(|refusal| w.refusal_message(&refusal, &ctx.today)).or_else(|| {
-            (loaded.is_topic_locked && topic_form.is_valid())
-                .then(|| w.refusal_message(&RevisionRefusal::Voted, &ctx.today))
-        }),
+        layout: PageLayout::for_place(ctx, &loaded.ancestors)
+            .with_matter(&loaded.matter)
+            .barring("topic", (loaded.is_topic_locked && topic_form.is_valid()).then_some(&RevisionRefusal::Voted))
+            .barring("topic", &topic_refusal),
         others: others.collect(),
         authorisations: find_representatives(&loaded.ancestors).map(|(_, at)| format!("/p/{}/authorisations", at.code)),
         title: loaded.matter.title.clone().unwrap_or_default(),
@@ -353,7 +352,6 @@ async fn render_prepare_page(ctx: &RequestContext, number: &str, came: RejectedF
         proposals,
         step_form,
         number,
-        layout: PageLayout::for_place(ctx, &loaded.ancestors).with_matter(&loaded.matter),
     };
     if again { Page(page).render_unprocessable() } else { Page(page).render_ok() }
 }

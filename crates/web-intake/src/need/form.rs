@@ -85,7 +85,8 @@ async fn render_need_form(ctx: RequestContext, fields: FormState, help: bool) ->
         Err(_) => None,
     };
     let same = same.and_then(|matter| SimilarMatterView::new(&matter, &ctx.locale(), true));
-    let form = if same.is_some() { form.with_value("what", ctx.locale().t("we-too")) } else { form };
+    let opening = if fields.has_value("again", "1") { "promise-broken-again" } else { "we-too" };
+    let form = if same.is_some() { form.with_value("what", ctx.locale().t(opening)) } else { form };
     build_form_page(&ctx, &raiser, &ground, form, same).await?.render_ok()
 }
 

@@ -73,7 +73,6 @@ struct NewProposalPage {
     is_petition: bool,
     about: Option<String>,
     places: Vec<(String, String)>,
-    obstacle: Option<String>,
 }
 
 /// A counter for each account would identify the author, so it counts for the session.
@@ -88,7 +87,6 @@ fn build_page(ctx: &RequestContext, target: &ProposalTarget, form: FormState) ->
         form,
         heading: if is_petition { "petition-new" } else { "proposal-new" },
         is_petition,
-        obstacle: None,
         about: target.about.clone(),
         places: target.places.iter().map(|one| (one.code.to_string(), one.name.clone())).collect(),
     })
@@ -109,9 +107,9 @@ pub(super) async fn show_form(ctx: RequestContext, asked: FormState) -> Result<R
 
     let (key, now) = (build_limit_key(&ctx), ctx.now);
     let sent = ctx.read_transaction(move |tx| Ok(store::limit::count_attempts(tx, &key, now, DAY_MS)?)).await?;
-    let obstacle = (sent >= PROPOSALS_PER_DAY_MAX)
-        .then(|| ctx.locale().refusal_message(&ProposalRefusal::EnoughToday, &ctx.today));
-    Page(NewProposalPage { obstacle, ..build_page(&ctx, &target, form).0 }).render_ok()
+    let Page(page) = build_page(&ctx, &target, form);
+    let layout = page.layout.barring("send", (sent >= PROPOSALS_PER_DAY_MAX).then_some(&ProposalRefusal::EnoughToday));
+    Page(NewProposalPage { layout, ..page }).render_ok()
 }
 
 fn check_text_about_staff(tx: &mut Tx<'_>, village: PlaceId, one: &Proposal, form: &FormState) -> Result<()> {

@@ -44,7 +44,6 @@ pub(super) struct ReferralPage {
     hazards: Vec<(String, String)>,
     open: bool,
     acts: bool,
-    obstacle: Option<String>,
     reports_progress: bool,
     others: OtherPromises,
     /// URL of the committee's own page for answering.
@@ -102,7 +101,6 @@ pub(super) fn build_referral_page(
         can_become_danger: thing.can_become_danger,
         hazards: web::parts::danger::list_hazard_options(&w, Some("referral-choose")),
         open: ticket.open,
-        obstacle: held.names_user.then(|| w.refusal_message(&civic::intake::need::NeedRefusal::HandlerNamed, &today)),
         acts: ticket.can_be_handled_by(held.party) && !held.names_user,
         own_page: (held.party == HandlingParty::COMMITTEE)
             .then(|| if fault { format!("/faults/{id}") } else { format!("/needs/{id}") }),
@@ -135,7 +133,8 @@ pub(super) fn build_referral_page(
         },
         offices,
         form,
-        layout: PageLayout::for_place(ctx, &held.ancestors),
+        layout: PageLayout::for_place(ctx, &held.ancestors)
+            .barring("act", held.names_user.then_some(&civic::intake::need::NeedRefusal::HandlerNamed)),
     }))
 }
 

@@ -35,8 +35,6 @@ struct HandOverPage {
     effects: &'static [&'static str],
     needs_consent: bool,
     running: Vec<String>,
-    /// Why this user cannot do it.
-    obstacle: Option<String>,
 }
 
 /// Ends an empty place without a successor.
@@ -128,7 +126,7 @@ async fn build_place_page(
         &["succession-effect-hamlet", "way-back-place"]
     };
     Ok(Page(HandOverPage {
-        layout: loaded.page_layout(ctx),
+        layout: loaded.page_layout(ctx).barring("hand-over", &obstacle),
         form,
         action: ctx.path.clone(),
         name: loaded.noun.name.clone(),
@@ -137,7 +135,6 @@ async fn build_place_page(
         effects,
         needs_consent,
         running,
-        obstacle: obstacle.map(|refusal| ctx.locale().refusal_message(&refusal, &today)),
     }))
 }
 
@@ -227,7 +224,6 @@ async fn build_organisation_page(
         effects: &["succession-effect-organisation"],
         needs_consent: false,
         running: Vec::new(),
-        obstacle: None,
     }))
 }
 

@@ -128,8 +128,6 @@ struct HouseholdPage {
     form: FormState,
     id: String,
     keeps: bool,
-    /// Why it cannot end on any day.
-    end_obstacle: Option<String>,
     people: Vec<ListItemLinkView>,
 }
 
@@ -160,9 +158,8 @@ fn build_household_page(ctx: &RequestContext, home: &HouseholdData, form: FormSt
     }
 
     HouseholdPage {
+        layout: PageLayout::for_place(ctx, &home.ancestors).barring("end", &ended.err().filter(|_| staying > 0)),
         record,
-        end_obstacle: ended.err().filter(|_| staying > 0).map(|refusal| w.refusal_message(&refusal, &ctx.today)),
-        layout: PageLayout::for_place(ctx, &home.ancestors),
         form: form.completed_from(&default_form_state(ctx).showing(&list_label_values(&home.household.label))),
         id: home.household.id.to_string(),
         keeps: ctx.is_allowed(Action::KeepRoll, &home.place_path()) && home.household.until.is_none(),

@@ -13,6 +13,7 @@ mod history;
 mod leaflets;
 mod list;
 mod list_query;
+mod obstacle;
 mod pager;
 mod period_view;
 mod record;
@@ -29,6 +30,7 @@ pub use history::HistoryLine;
 pub use leaflets::{Leaflet, LeafletFace, Leaflets, WholeList, WholeListPage};
 pub use list::{List, ListPage, ListWords, move_to_place};
 pub use list_query::{FoundRows, ListQuery, RowCount, Views};
+pub use obstacle::Obstacle;
 pub use pager::Pager;
 pub use period_view::PeriodView;
 pub use record::{NextStep, Record, RecordSubject};
@@ -38,4 +40,4 @@ pub use rows::{Ledger, LedgerRow, Row};
 macro_rules! html_safe {
     ($($part:ty),+) => { $(impl askama::filters::HtmlSafe for $part {})+ };
 }
-html_safe!(Board, Diptych, Figure, Finder, Gallery, Head, Ledger, LedgerRow<'_>, Pager, Row, Tag);
+html_safe!(Board, Diptych, Figure, Finder, Gallery, Head, Ledger, LedgerRow<'_>, Obstacle, Pager, Row, Tag);

@@ -3,7 +3,7 @@
 
 use super::head::{Head, Link, Tag, TagKind};
 use super::history::{HistoryLine, build_history};
-use super::{Diptych, Figure};
+use super::{Diptych, Figure, Obstacle};
 use crate::parts::revision::HistoryLink;
 use crate::{PageLayout, RequestContext, pending_task};
 use app::list_limits::truncate_to_page;
@@ -66,6 +66,8 @@ pub struct Record {
     pub photos: Option<Diptych>,
     key_facts: Vec<KeyFact>,
     pub next_step: Option<NextStep>,
+    /// Why buttons are missing that the reader may look for.
+    obstacles: Vec<Obstacle>,
     pub history: Vec<HistoryLine>,
     is_history_cut: bool,
     /// The link to the corrections of its texts.
@@ -86,6 +88,7 @@ pub struct RecordTop<'a> {
 pub struct RecordNextStep<'a> {
     layout: &'a PageLayout,
     step: Option<&'a NextStep>,
+    obstacles: &'a [Obstacle],
 }
 
 #[derive(Template)]
@@ -141,6 +144,7 @@ impl Record {
             photos: None,
             key_facts: Vec::new(),
             next_step: None,
+            obstacles: Vec::new(),
             history: Vec::new(),
             is_history_cut: false,
             corrections: None,
@@ -186,6 +190,12 @@ impl Record {
     pub fn offer_step(&mut self, is_allowed: bool, href: String, label_key: &str) {
         let link = is_allowed.then(|| Link::new(href, self.w.t(label_key)));
         if self.head.action.is_none() { self.head.action = link } else { self.head.add_more(link, &self.w) }
+    }
+
+    /// Says why a button is missing, where the reason is "not yet" or "not you".
+    pub fn withhold_step(&mut self, reason: String, way_on: Option<(String, &str)>) {
+        let way_on = way_on.map(|(href, label_key)| Link::new(href, self.w.t(label_key)));
+        self.obstacles.push(Obstacle { reasons: vec![reason], way_on });
     }
 
     /// Offers a further page in the fold if `is_allowed`.
@@ -245,7 +255,7 @@ impl Record {
     }
 
     pub fn next<'a>(&'a self, layout: &'a PageLayout) -> RecordNextStep<'a> {
-        RecordNextStep { layout, step: self.next_step.as_ref() }
+        RecordNextStep { layout, step: self.next_step.as_ref(), obstacles: &self.obstacles }
     }
 
     pub const fn side<'a>(&'a self, layout: &'a PageLayout) -> RecordSide<'a> {

@@ -22,9 +22,7 @@ use store::people::place;
 use store::{Tx, UnitOfWork};
 use surveys::answer::Answer;
 use surveys::refusal::SurveyRefusal;
-use surveys::survey::{
-    ResponseChannel, SURVEYS_PER_QUARTER_MAX, Survey, SurveyState, SurveyStep, SurveyTemplate, quarter_bounds,
-};
+use surveys::survey::{ResponseChannel, SURVEYS_PER_QUARTER_MAX, Survey, SurveyState, SurveyStep, SurveyTemplate};
 use surveys::tally::{AnswerSums, Fieldwork, Origin};
 use surveys::themes::{Theme, check_own_words};
 use uuid::Uuid;
@@ -44,7 +42,7 @@ pub fn open_questionnaire(
             uow.tx,
             draft.place,
             &draft.details.chosen_villages,
-            quarter_bounds(draft.from),
+            civic::time::quarter_bounds(draft.from),
             max,
             uow.today,
         )?;

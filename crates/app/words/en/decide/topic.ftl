@@ -73,6 +73,7 @@ refusal-matter-survivor-not-public = The other one has no public number yet
 refusal-matter-private = This matter is not public and cannot be merged
 refusal-matter-too-late = This matter is { $at } and cannot be merged any more
 refusal-matter-ended = This matter was done, refused or given up, and cannot be merged any more
+refusal-matter-disputed = A resident says that this is not done, so it cannot be merged into a matter that has ended
 refusal-matter-not-only-discussed = This matter has ended, or still awaits an answer, a meeting or promised work.
 refusal-matter-unanswered = { $needs } households have no answer yet
 options-compare = Options and proposals

@@ -104,6 +104,7 @@ need-slip-done = What you raised is done.
 summary-voted = Voted on { $day }: { $text }
 summary-talked = Neighbours talked it over on { $day }.
 summary-no-meeting = A small job without spending needs no meeting.
+summary-committees = The two committees decided it, without a yard meeting.
 summary-work = { $what }. { $facts }.
 summary-done-on = reported done on { $day }
 summary-keeper = { $who } looks after it, and anybody can report a fault.

@@ -73,6 +73,7 @@ refusal-matter-survivor-not-public = 所选事项还没有公开编号，不能�
 refusal-matter-private = 这件事不公开，不能合并
 refusal-matter-too-late = 这件事已经“{ $at }”，不能再合并
 refusal-matter-ended = 这件事已经办完或者不办了，不能再合并
+refusal-matter-disputed = 有村民说这件事还没好，不能并入已经办结的事项
 refusal-matter-not-only-discussed = 这件事已经结束，或者还有答复、会议或承诺没有了结，不能终止商量。
 refusal-matter-unanswered = 还有{ $needs }户没有得到答复
 options-compare = 方案和提议

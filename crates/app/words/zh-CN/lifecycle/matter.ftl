@@ -104,6 +104,7 @@ need-slip-done = 您说的事办好了。
 summary-voted = { $day }开会表决通过：{ $text }
 summary-talked = { $day }在屋场会上商量过。
 summary-no-meeting = 不花钱的小事，不用开会。
+summary-committees = 由村“两委”议定，没有开屋场会。
 summary-work = { $what }。{ $facts }。
 summary-done-on = { $day }报告完成
 summary-keeper = 由{ $who }管护，坏了可以报修。

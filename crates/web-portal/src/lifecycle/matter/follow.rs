@@ -24,7 +24,6 @@ struct FollowPage {
     /// The sentence that names the number, if the user follows the matter.
     current: Option<String>,
     finished: bool,
-    obstacle: Option<String>,
 }
 
 fn check_room(followed: &[Follower]) -> std::result::Result<(), AccountRefusal> {
@@ -72,10 +71,8 @@ async fn build_page(
     let (ancestors, followed, matter) = read.await?;
     let current = followed.iter().find(|one| one.matter == matter.id).map(|one| describe_number(ctx, one));
     let refusal = check_room(&followed).err().filter(|_| current.is_none());
-    let obstacle = refusal.map(|refusal| ctx.locale().refusal_message(&refusal, &ctx.today));
-    let (layout, finished) =
-        (PageLayout::for_place(ctx, &ancestors).with_matter(&matter), !matter.status.phase.is_open());
-    Ok(Page(FollowPage { layout, form, saved, number, current, finished, obstacle }))
+    let layout = PageLayout::for_place(ctx, &ancestors).with_matter(&matter).barring("follow", &refusal);
+    Ok(Page(FollowPage { layout, form, saved, number, current, finished: !matter.status.phase.is_open() }))
 }
 
 pub(super) async fn show_follow_form(

@@ -66,8 +66,6 @@ pub(super) struct NewFinalAccountPage {
     back: String,
     action: String,
     unconfirmed: Option<String>,
-    /// Shown in the place of the form.
-    obstacle: Option<String>,
     income: Vec<IncomeFormRow>,
     lines: Vec<SpendingFormRow>,
     /// Sentences about the cash book's figures; empty if the account is entered by hand.
@@ -177,6 +175,8 @@ pub(super) fn build_form_page(
     ];
     resolutions.extend(known.resolutions.iter().map(|one| (one.id.to_string(), w.format_title(one))));
     Page(NewFinalAccountPage {
+        layout: PageLayout::for_place(ctx, &loaded.ancestors)
+            .barring_with_reasons("write", describe_obstacle(ctx, known)),
         consent_note: if loaded.project.state == ProjectState::Stopped {
             w.t("final-account-givers-wait")
         } else {
@@ -189,14 +189,12 @@ pub(super) fn build_form_page(
         back: format!("/projects/{}/account", loaded.project.id),
         action: format!("/projects/{}/account/new", loaded.project.id),
         income: rows,
-        obstacle: describe_obstacle(ctx, known),
         unconfirmed: (known.unconfirmed > 0).then(|| w.t1("final-account-confirm-first", "n", known.unconfirmed)),
         lines,
         cash,
         rest: known.books.find_booked_rest(budget).map(|rest| describe_rest(rest, &w)),
         resolutions,
         form,
-        layout: PageLayout::for_place(ctx, &loaded.ancestors),
     })
 }
 

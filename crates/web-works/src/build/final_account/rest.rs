@@ -35,8 +35,6 @@ struct RestPage {
     purses: Vec<ListItemLinkView>,
     /// What must first be taken into a book, and that book.
     unbooked: Option<(String, CashbookId)>,
-    /// Why nothing can go back yet.
-    obstacle: Option<String>,
     shares: Vec<(String, String)>,
     unpaid: Vec<ListItemLinkView>,
 }
@@ -101,14 +99,12 @@ async fn build_page(ctx: &RequestContext, loaded: ProjectData, form: FormState) 
         let links = purses.iter().map(link).collect();
 
         Ok(Page(RestPage {
-            layout: PageLayout::for_place(&reader, &loaded.ancestors),
+            layout: PageLayout::for_place(&reader, &loaded.ancestors)
+                .barring("return", &rest::check_account_stands(tx, project.id)?.err()),
             form: form.clone(),
             project: project.clone(),
             purses: links,
             unbooked: unbooked.map(|rest| (w.t1("rest-unbooked", "money", w.format_money(&rest.amount)), rest.book)),
-            obstacle: rest::check_account_stands(tx, project.id)?
-                .err()
-                .map(|why| w.refusal_message(&why, &reader.today)),
             shares,
             unpaid: build_bill_items(&reader, &loaded.place_path(), &unpaid),
         }))

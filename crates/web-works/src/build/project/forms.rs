@@ -51,7 +51,6 @@ pub(super) struct ProjectFormPage {
 
 struct DraftPublishingView {
     publish: String,
-    obstacle: Option<String>,
     covered: bool,
     funding: Vec<String>,
 }
@@ -127,18 +126,18 @@ pub(super) async fn build_form_page(
         // budget.
         draft: draft.filter(|_| form.value("table_note").is_empty()).map(|one| DraftPublishingView {
             publish: format!("/projects/{}/publish", one.id),
-            obstacle: law::check_resolution_or_waiver(
-                about.resolutions.iter().find(|cause| Some(cause.id) == one.resolution),
-                &about.waivers,
-            )
-            .err()
-            .map(|refusal| w.refusal_message(&refusal, &ctx.today)),
             covered: one.budget.funding_status().is_fully_funded(),
             funding: super::pages::describe_funding(&one.budget.funding_status(), &w),
         }),
         number,
         form,
-        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter),
+        layout: PageLayout::for_place(ctx, &about.ancestors).with_matter(&about.matter).barring(
+            "publish",
+            &draft.and_then(|one| {
+                let resolution = about.resolutions.iter().find(|cause| Some(cause.id) == one.resolution);
+                law::check_resolution_or_waiver(resolution, &about.waivers).err()
+            }),
+        ),
     }))
 }
 

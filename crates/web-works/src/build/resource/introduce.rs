@@ -146,7 +146,9 @@ fn build_page(tx: &mut Tx<'_>, ctx: &RequestContext, id: ResourceId, form: FormS
     let party_link = match (one.project, one.base, one.matter) {
         (Some(id), ..) => Some(Link::new(format!("/projects/{id}"), &party)),
         (_, Some(id), _) => Some(Link::new(format!("/bases/{id}"), &party)),
-        (.., Some(id)) => web::parts::matter_link::link_matter(&tx.get(id)?, &w),
+        (.., Some(id)) => {
+            web::parts::matter_link::link_matter(&store::lifecycle::matter::get_following_merge(tx, id)?, &w)
+        }
         _ => one.organisation.map(|id| Link::new(format!("/organisations/{id}"), &party)),
     };
 

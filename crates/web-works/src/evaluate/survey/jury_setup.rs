@@ -143,7 +143,6 @@ pub(super) struct JurySetupPage {
     form: FormState,
     title: String,
     about: String,
-    obstacle: Option<String>,
     has_bar: bool,
     judges: Vec<(String, String)>,
     levels: Vec<(String, String)>,
@@ -160,11 +159,12 @@ pub(super) async fn build_page(
         .into_iter()
         .skip(usize::from(host.list_scope() != PlaceListScope::County));
     Ok(Page(JurySetupPage {
-        layout: PageLayout::for_place(ctx, &host.ancestors).with_matter(&setting.matter),
+        layout: PageLayout::for_place(ctx, &host.ancestors)
+            .with_matter(&setting.matter)
+            .barring("new", &setting.obstacle),
         form,
         title: w.enum_label(template),
         about: describe_template(template, &w),
-        obstacle: setting.obstacle.map(|refusal| w.refusal_message(&refusal, &ctx.today)),
         has_bar: template != SurveyTemplate::ThirdParty,
         judges: setting.options.into_iter().map(|one| (one.id.to_string(), one.label)).collect(),
         levels: levels.map(|(value, key)| (value.to_owned(), w.t(key))).collect(),

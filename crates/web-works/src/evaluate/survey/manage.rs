@@ -32,7 +32,6 @@ struct ManageSurveyPage {
     data: SurveyData,
     can_draw: bool,
     can_count: bool,
-    count_obstacle: Option<String>,
     surplus: i64,
     /// Why no paper can be entered now.
     shut: Option<String>,
@@ -91,13 +90,12 @@ async fn build_manage_page(ctx: &RequestContext, data: &SurveyData, form: FormSt
     let noted =
         if is_frozen { tally.areas.values().map(|own| i64::from(own.fieldwork.handed_out)).sum() } else { parts.paper };
     Ok(Page(ManageSurveyPage {
-        layout: data.layout(ctx),
+        layout: data.layout(ctx).barring("count", &waiting),
         form,
         data: data.clone(),
         can_draw: one.on(today).check_step(SurveyStep::Answer) == Err(SurveyRefusal::NotDrawn),
         surplus: one.count_surplus_answers(&tally),
         can_count: is_due && waiting.is_none(),
-        count_obstacle: waiting.map(|refusal| w.refusal_message(&refusal, &today)),
         shut: one
             .on(today)
             .check_step(SurveyStep::TypeSheets)

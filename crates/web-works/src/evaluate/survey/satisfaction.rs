@@ -89,7 +89,7 @@ pub(super) async fn create_survey(
             let form = SurveyForm { frame, agreed_on, agreed_by: typed.value("agreed_by"), from, until, own: &items };
             let counts = (
                 survey::count_eligible_respondents(uow.tx, circle, frame, uow.today)?,
-                survey::count_max_surveys_per_household(uow.tx, circle, surveys::survey::quarter_bounds(from))?,
+                survey::count_max_surveys_per_household(uow.tx, circle, civic::time::quarter_bounds(from))?,
             );
             let with = (uow.new_id(), uow.now, uow.today);
             let made = draft_satisfaction_survey(&own, &form, counts, limit.as_ref(), with)?;

@@ -97,7 +97,8 @@ pub(super) fn list_evidence_links(
     w: &Locale,
 ) -> Result<Vec<ListItemLinkView>> {
     let mut links = Vec::new();
-    for about in store::lifecycle::matter::list_by_ids(tx, ids)? {
+    let named = store::lifecycle::matter::list_by_ids(tx, ids)?;
+    for about in store::lifecycle::matter::follow_merges(tx, named)? {
         let Some((number, name)) = about.number.zip(about.title) else { continue };
         let text = w.join_list(&[&number.to_string(), &app::lifecycle::matter::format_status(about.status, w)]);
         links.push(ListItemLinkView { href: format!("/m/{number}"), name, text });

@@ -35,8 +35,6 @@ struct ConventionFormPage {
     replaces: bool,
     /// URL that puts a saved draft in force.
     force: Option<String>,
-    /// What keeps the draft from that.
-    obstacles: Vec<String>,
 }
 
 /// A convention commits money and labour, so the decision of its meeting must hold.
@@ -87,6 +85,13 @@ async fn build_form_page(
     let mut choices = vec![("none".to_owned(), w.t("convention-no-meeting"))];
     choices.extend(meetings.iter().rev().map(|one| (one.id.to_string(), describe_meeting(one, &w, ctx.today))));
     Ok(Page(ConventionFormPage {
+        layout: loaded.page_layout(ctx).barring_with_reasons(
+            "adopt",
+            match draft {
+                Some(one) if form.is_valid() => list_obstacles(ctx, one.clone()).await?,
+                _ => Vec::new(),
+            },
+        ),
         about: loaded.caption(&w),
         back: loaded.href(),
         action: match draft {
@@ -95,13 +100,8 @@ async fn build_form_page(
         },
         meetings: choices,
         replaces: draft.is_none() && !form.value("replaces").is_empty(),
-        obstacles: match draft {
-            Some(one) if form.is_valid() => list_obstacles(ctx, one.clone()).await?,
-            _ => Vec::new(),
-        },
         force: draft.map(|one| format!("/conventions/{}/force", one.id)),
         form,
-        layout: loaded.page_layout(ctx),
     }))
 }
 

@@ -85,7 +85,6 @@ struct HandleFaultPage {
     left: Option<(String, bool)>,
     answer: Option<String>,
     waits: bool,
-    obstacle: Option<String>,
     mends: bool,
     danger: String,
     /// URL of the page on which the committee sees the responsible office and can refer the fault to another.
@@ -101,6 +100,7 @@ fn build_fault_page(ctx: &RequestContext, found: &FaultData, form: FormState) ->
     let due = note.due_on.filter(|_| note.is_open() && !found.danger.1);
     let over = note.is_overdue(today);
     Page(HandleFaultPage {
+        layout: found.loaded.page_layout(ctx).barring("answer", &found.bar),
         about: found.loaded.caption(&w),
         back: found.loaded.href(),
         state: if note.is_fault_reopened() { w.t("follow-up-is-back") } else { w.enum_label(note.state) },
@@ -118,7 +118,6 @@ fn build_fault_page(ctx: &RequestContext, found: &FaultData, form: FormState) ->
         left: due.map(|due| (w.format_days_left(today.days_until(due)), over)),
         answer: note.answer.clone(),
         waits: note.allows(InspectionStep::Answer),
-        obstacle: found.bar.as_ref().map(|refusal| w.refusal_message(refusal, &today)),
         mends: found.bar != Some(NeedRefusal::HandlerNamed),
         danger: found.danger.0.clone(),
         refer: (note.allows(InspectionStep::Refer) && ctx.acting_organisation().is_none())
@@ -127,7 +126,6 @@ fn build_fault_page(ctx: &RequestContext, found: &FaultData, form: FormState) ->
         max: REPORT_TEXT_CHARS_MAX,
         href,
         form,
-        layout: found.loaded.page_layout(ctx),
     })
 }
 

@@ -106,8 +106,6 @@ struct InspectionPlanPage {
     id: InspectionPlanId,
     one: UpkeepItemView,
     findings: Vec<(String, String)>,
-    /// Why its facility cannot be inspected.
-    obstacle: Option<String>,
 }
 
 fn build_plan_page(
@@ -120,14 +118,13 @@ fn build_plan_page(
     let refusal = loaded.facility.check_step(FacilityStep::Report).err();
 
     Page(InspectionPlanPage {
-        obstacle: refusal.map(|why| w.refusal_message(&why, &ctx.today)),
+        layout: loaded.page_layout(ctx).barring("inspect", &refusal),
         about: loaded.caption(&w),
         href: format!("{}/upkeep", loaded.href()),
         id: one.id,
         one: build_inspection_plan_view(one, &w, ctx.today),
         findings: InspectionFinding::ALL.iter().map(|one| (one.as_str().to_owned(), w.enum_label(*one))).collect(),
         form,
-        layout: loaded.page_layout(ctx),
     })
 }
 
