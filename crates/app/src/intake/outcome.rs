@@ -98,7 +98,7 @@ fn reopen_needs(uow: &mut UnitOfWork<'_, '_>, app: &App, id: civic::id::MatterId
     Ok(uow.derive_stages()?)
 }
 
-/// Answers the needs that still wait when their work has ended, so that their raisers hear of it. They wait again if staff reopen it.
+/// Answers the needs that still wait when their work has ended, so that their raisers hear of it. They wait again if that end is taken back.
 ///
 /// A danger, a need that another office holds and one that names the writer keep their task.
 pub fn let_needs_follow_works(uow: &mut UnitOfWork<'_, '_>, app: &App) -> Result<()> {
@@ -106,7 +106,10 @@ pub fn let_needs_follow_works(uow: &mut UnitOfWork<'_, '_>, app: &App) -> Result
 
     'works: for id in std::mem::take(&mut uow.turned_works) {
         if uow.get(id)?.status.phase.is_open() {
-            reopen_needs(uow, app, id)?;
+            // After a merge or new work, it stays true that the work had ended.
+            if uow.written_audit_entries().iter().any(|(noun, ..)| *noun == civic::record::EntityKind::Revision) {
+                reopen_needs(uow, app, id)?;
+            }
             continue;
         }
 
@@ -122,12 +125,10 @@ pub fn let_needs_follow_works(uow: &mut UnitOfWork<'_, '_>, app: &App) -> Result
             }
         }
 
-        let zh = app.locale(Lang::Zh);
-        let (reply, adoption, reason) = match uow.get(id)?.status.phase {
-            Phase::Completed => (zh.t("need-work-completed"), AdoptionDecision::Adopted, String::new()),
-            _ => (zh.t("need-work-stopped"), AdoptionDecision::NotAdopted, zh.t("need-work-stopped-reason")),
-        };
-        let answer = AnswerForm { reply: &reply, adoption: Some(adoption), reason: &reason };
+        // Work that was stopped had been taken up, so neither end is a refusal.
+        let is_completed = uow.get(id)?.status.phase == Phase::Completed;
+        let reply = app.locale(Lang::Zh).t(if is_completed { "need-work-completed" } else { "need-work-stopped" });
+        let answer = AnswerForm { reply: &reply, adoption: Some(AdoptionDecision::Adopted), reason: "" };
         answer_need_and_notify(uow, app, HandlingParty::COMMITTEE, first.id, &answer)?;
         uow.derive_stages()?;
     }

@@ -354,6 +354,22 @@ fn a_need_that_was_never_answered_ends_with_its_work() {
 }
 
 #[test]
+fn a_stop_is_no_refusal_and_its_answer_outlives_a_merge() {
+    on_both(|town| {
+        let (clerk, need) = (town.staff(StaffRole::Committee, town.village), raise(town, "塘边的沟堵了"));
+        crate::need_work::sort(&clerk, &need, "塘边的沟堵了").is(303);
+        arrange(&clerk, "清沟", "2026-04-30").send().is(303);
+        open_report(town, &clerk).form_ending("/give-up").set("reason", "挖机进不去").send().is(303);
+        slip(town, &need).shows("need-work-stopped").omits("adoption-not_adopted");
+
+        let matter = need.matter;
+        let number = town.read(move |tx| tx.get(matter)).number.unwrap().to_string();
+        page_of(&clerk, &raise(town, "沟里的水不走")).form_ending("/merge").set("number", &number).send().is(303);
+        slip(town, &need).shows("need-work-stopped");
+    });
+}
+
+#[test]
 fn a_disputed_work_is_not_merged_into_a_completed_one() {
     on_both(|town| {
         let clerk = town.staff(StaffRole::Committee, town.village);
