@@ -96,6 +96,8 @@ pub fn drop_redundant_pending_tasks(waits: &[ListedPendingTask], today: Day) -> 
         let same = |other: &&ListedPendingTask| match one.kind {
             _ if other.kind != one.kind => false,
             PendingTaskKind::RosterTurn => other.of == one.of && !other.took_part && !one.took_part,
+            // Two of her needs can have been merged into one matter.
+            PendingTaskKind::PromiseJudge => other.of == one.of,
             _ => {
                 one.role.is_some()
                     && (&other.number, &other.title, &other.about) == (&one.number, &one.title, &one.about)

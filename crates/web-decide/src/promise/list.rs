@@ -157,7 +157,8 @@ pub(super) async fn list_promises(ctx: RequestContext, asked: FormState) -> Resu
     list.add_column(Column::state("column-state").exported_as("list-state"), |row| {
         let state = w.enum_label(row.promise.state);
         let shown = PromiseView::new(&row.promise, &ctx, &[]).days.unwrap_or_else(|| state.clone());
-        Cell::new(state).shown_as(shown).tagged(choose_tag_kind(&row.promise, today))
+        let caveat = if row.promise.is_disputed() { w.t("caveat-disputed") } else { String::new() };
+        Cell::new(w.join_list(&[&state, &caveat])).shown_as(shown).tagged(choose_tag_kind(&row.promise, today))
     });
     list.add_column(Column::exported("list-ended"), |row| row.promise.ended);
     list.add_column(Column::exported("fact-note"), |row| row.promise.note.clone());

@@ -48,6 +48,7 @@ struct PromisePage {
     ruling: Option<FormState>,
     /// The form with which the second party answers a neighbour's no.
     check: Option<FormState>,
+    may_be_raiser: bool,
     /// The promise's full text, if it is too long for the heading.
     whole: Option<String>,
 }
@@ -180,6 +181,7 @@ pub(super) async fn show_promise(ctx: RequestContext, Path(id): Path<String>, qu
         reporter: reporter.or_else(|| is_given.then(|| w.t("promise-village-staff"))),
         whole: (one.title() != one.what).then(|| ctx.locale().format_title(&one.to_whole_title())),
         promise: if speaker.is_some() { view.with_verdict_form(one, &ctx, None) } else { view },
+        may_be_raiser: one.matter.is_some() && ctx.principal().standings.is_empty(),
         check: find_checking_post(one, &ctx, &placed.place_path()).map(|_| FormState::empty(&ctx.app)),
         ruling: find_ruling_post(one, &ctx, &placed.place_path())
             .filter(|_| one.on(ctx.today).allows(PromiseStep::Rule))

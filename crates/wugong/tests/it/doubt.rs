@@ -72,7 +72,7 @@ fn supervision_lifts_a_neighbours_no_or_gives_it_force() {
 
         let slip = say_not_yet(&neighbour, &promise).path;
         find("done");
-        town.visitor().get(&slip).ok().shows("doubt-slip-ended").offers_no("/lift");
+        town.visitor().get(&slip).ok().shows("doubt-slip-ended").says("4月12日经核实已办好").offers_no("/lift");
 
         say_not_yet(&neighbour, &promise);
         find("not");

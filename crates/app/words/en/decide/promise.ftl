@@ -94,11 +94,11 @@ promise-also-line = { $what } ({ $source })
 promise-see-need = Read the need
 
 promise-no-stands = a resident's "not yet" of { $day } still stands
-promise-no-lifted = a resident said "not yet", and the level above found it done on { $day }
+promise-no-lifted = A resident had said “not yet”. A check on { $day } found it done
 promise-ruling-ask = A resident said "not yet", and it was reported done again. Look at it on the spot before you choose. Your finding is public.
 promise-ruling-done = Seen: it is done
 promise-ruling-not = Seen: it must be done again
-promise-check-ask = A neighbour says that this is not done. Look at it on the spot before you choose. The finding is public.
+promise-check-ask = A neighbour says that it is not good yet. Look at it on the spot before you choose.
 promise-doubt-stands = on { $day } a neighbour said that it is not done; a check is pending
 promise-yes-needs-more = Only the raiser with her slip can confirm it, or a neighbour who signed in before it was promised.
 promise-verdict-over = It was reported done over { $n } days ago, so it can no longer be judged.

@@ -21,7 +21,10 @@ impl Promise {
 
     pub fn record_doubt(&self, today: Day) -> Result<Self, PromiseRefusal> {
         self.on(today).check_step(PromiseStep::Judge)?;
-        Ok(Self { doubted: self.doubted.or(Some(today)), ..self.clone() })
+
+        // An earlier finding must not read as the answer to this no. One that lifted a raiser's no has to stay.
+        let lifted = self.lifted.filter(|_| self.disputed.is_some());
+        Ok(Self { doubted: self.doubted.or(Some(today)), lifted, ..self.clone() })
     }
 
     /// Call it when the last neighbour has taken her no back.
@@ -54,7 +57,8 @@ impl Promise {
 
         match finding {
             _ if !self.can_doubt_be_checked_by(post) => Err(PromiseRefusal::NotAbove),
-            ResidentVerdictOnPromise::Done => Ok(self.lift_doubt()),
+            ResidentVerdictOnPromise::Done if self.has_standing_no() => Ok(self.lift_doubt()),
+            ResidentVerdictOnPromise::Done => Ok(Self { lifted: Some(today), ..self.lift_doubt() }),
             ResidentVerdictOnPromise::NotYet => Ok(Self {
                 disputed: self.doubted,
                 objector: Some(Uuid::nil().into()),
