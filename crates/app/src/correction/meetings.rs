@@ -10,11 +10,13 @@ use civic::decide::promise::source::PromiseSource;
 use civic::decide::promise::{Promise, validate_promised_day};
 use civic::id::MeetingId;
 use civic::intake::need::BACKDATE_DAYS_MAX;
+use civic::people::place::{HAMLETS_PER_VILLAGE_MAX, find_village};
 use civic::revision::check_day_between;
 use civic::revision::mistake::Obstacle;
 use civic::revision::value::{TypedValue, check_keeps_lateness};
 use store::decide::{motion_count, point, promise};
 use store::entity::Entity;
+use store::people::place;
 use store::{Tx, UnitOfWork};
 
 /// A field for a line of text that needs no rule but its length.
@@ -80,6 +82,36 @@ fn list_point_fields(meeting: &Meeting, point: &DiscussionPoint, owner: &str) ->
     [owner, due].map(|field| field.provided(Obstacle::Settled.refuse_if(point.outcome.is_some())))
 }
 
+/// A talk moves only within its village, whose columns its rows also hold.
+fn build_place_field(
+    tx: &mut Tx<'_>,
+    scene: &Scene,
+    talk: &Meeting,
+    points: &[DiscussionPoint],
+) -> Result<Option<Field>> {
+    let ancestors = place::ancestors(tx, talk.place)?;
+    let (Some(own), Some(village)) = (ancestors.first(), find_village(&ancestors)) else { return Ok(None) };
+
+    let mut places = vec![village.clone()];
+    places.extend(place::list_children(tx, village.id, scene.today, "", HAMLETS_PER_VILLAGE_MAX.into())?);
+    // Whoever serves one hamlet cannot put a record into another.
+    let serves_one_hamlet = scene.seat != village.id && places.iter().any(|place| place.id == scene.seat);
+    places.retain(|place| !serves_one_hamlet || place.id == scene.seat);
+
+    let is_built_on = !talk.matters.is_empty()
+        || points.iter().any(|point| point.became.is_some())
+        || !store::build::doorstep::list_by_informal_meeting(tx, talk.id)?.is_empty();
+    let (choices, points) = (places.into_iter().map(|place| (place.name, place.id)).collect(), points.to_vec());
+
+    let field = Field::choice(TypedValue::TalkPlace, talk, own.name.clone(), choices, |talk, _, place| {
+        Ok(write(move |uow, _| {
+            save(uow, &Meeting { place, ..talk })?;
+            points.iter().try_for_each(|point| follow_point(uow, point, |promise| Promise { place, ..promise }))
+        }))
+    });
+    Ok(Some(field.provided(Obstacle::BuiltOn.refuse_if(is_built_on))))
+}
+
 /// A talk was held before its notes were typed, before its points fall due, and before its jobs began.
 fn list_talk_fields(tx: &mut Tx<'_>, scene: &Scene, talk: &Meeting, points: &[DiscussionPoint]) -> Result<[Field; 2]> {
     let jobs = store::build::doorstep::list_by_informal_meeting(tx, talk.id)?;
@@ -139,6 +171,7 @@ pub(super) fn list_fields(tx: &mut Tx<'_>, scene: &Scene) -> Result<Vec<Field>> 
             })
         }));
         if meeting.state == MeetingState::Closed {
+            fields.extend(build_place_field(tx, scene, &meeting, &points)?);
             fields.extend(list_talk_fields(tx, scene, &meeting, &points)?);
         }
     }

@@ -50,6 +50,7 @@ impl Scene {
             RevisablePageKind::Talk => decisions::list_steps_of_talk(tx, self),
             RevisablePageKind::Resolution => decisions::list_steps_of_resolution(tx, self),
             RevisablePageKind::Project => works::list_steps_of_project(tx, self),
+            RevisablePageKind::Doorstep => works::list_steps_of_job(tx, self),
             RevisablePageKind::Gift => money::list_steps_of_gift(tx, self),
             RevisablePageKind::Levy => money::list_steps_of_levy(tx, self),
             RevisablePageKind::MonthEnd => money::list_steps_of_month(tx, self),

@@ -41,6 +41,21 @@ pub(super) fn list_steps_of_project(tx: &mut Tx<'_>, scene: &Scene) -> Result<Ve
     Ok(items)
 }
 
+pub(super) fn list_steps_of_job(tx: &mut Tx<'_>, scene: &Scene) -> Result<Vec<OlderStep>> {
+    let job = tx.get(DoorstepId::from(scene.origin.page))?;
+    if job.state != HouseholdWorksState::Done {
+        return Ok(Vec::new());
+    }
+
+    let promise = store::decide::promise::find_by_source(tx, PromiseSource::Job(Some(job.id)))?;
+    let open = job.undo_report(promise.as_ref(), &bill::list_by_job_or_work_order(tx, job.id.uuid())?);
+
+    // A correction would reach only the promise's words, and its state must follow too.
+    let undo =
+        open.map(|open| write(move |uow, _| Ok(uow.update(&open, civic::record::AuditVerb::Change).map(drop)?)));
+    Ok(vec![scene.step(Mistake::JobFinish, &job, job.state, undo)])
+}
+
 pub(super) fn list_fields_of_job(tx: &mut Tx<'_>, scene: &Scene) -> Result<Vec<Field>> {
     let job = tx.get(DoorstepId::from(scene.origin.page))?;
 

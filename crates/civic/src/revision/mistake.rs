@@ -18,6 +18,7 @@ str_enum! {
         ObjectionOutcome = "objection_outcome",
         ProjectStop = "project_stop",
         ProjectFinish = "project_finish",
+        JobFinish = "job_finish",
         GiftConfirmation = "gift_confirmation",
         LevyClose = "levy_close",
         MonthVerdict = "month_verdict",
@@ -44,6 +45,7 @@ str_enum! {
         Contested = "contested",
         Merged = "merged",
         InUse = "in_use",
+        BuiltOn = "built_on",
     }
 }
 
@@ -55,6 +57,7 @@ impl Mistake {
             Self::PointOutcome => RevisablePageKind::Talk,
             Self::ObjectionOutcome => RevisablePageKind::Resolution,
             Self::ProjectStop | Self::ProjectFinish => RevisablePageKind::Project,
+            Self::JobFinish => RevisablePageKind::Doorstep,
             Self::GiftConfirmation => RevisablePageKind::Gift,
             Self::LevyClose => RevisablePageKind::Levy,
             Self::MonthVerdict => RevisablePageKind::MonthEnd,
@@ -69,6 +72,7 @@ impl Mistake {
             | Self::NeedAnswer
             | Self::PromiseEnd
             | Self::PointOutcome
+            | Self::JobFinish
             | Self::MonthVerdict => None,
             Self::ProjectFinish | Self::ProjectStop | Self::LevyClose => Some(StaffRole::Supervision),
             Self::ObjectionOutcome | Self::GiftConfirmation => Some(StaffRole::Township),

@@ -30,6 +30,18 @@ fn check_no_account(accounts: &[FinalAccount]) -> Result<(), Obstacle> {
     Obstacle::Accounted.refuse_if(accounts.iter().any(|one| one.state != FinalAccountState::Refused))
 }
 
+impl crate::build::doorstep::HouseholdWorksJob {
+    /// Takes back the report that it is done. Its photo stays.
+    pub fn undo_report(&self, promise: Option<&Promise>, bills: &[Bill]) -> Result<Self, Obstacle> {
+        Obstacle::Confirmed.refuse_if(promise.is_some_and(|promise| promise.state == PromiseState::Confirmed))?;
+        Obstacle::Inspected.refuse_if(self.looked_on.is_some())?;
+        check_no_bill(bills)?;
+
+        let state = crate::build::doorstep::HouseholdWorksState::Agreed;
+        Ok(Self { state, ended_on: None, cost: None, note: None, ..self.clone() })
+    }
+}
+
 impl Need {
     pub fn undo_private_triage(&self, own: &Matter) -> (Self, Matter) {
         let need = Self {

@@ -17,6 +17,7 @@ str_enum! {
         MeetingRecorder = "meeting_recorder",
         MeetingVenue = "meeting_venue",
         TalkSubject = "talk_subject",
+        TalkPlace = "talk_place",
         TalkDay = "talk_day",
         TalkReadOut = "talk_read_out",
         CountTeller = "count_teller",
@@ -82,6 +83,7 @@ impl TypedValue {
             | Self::MeetingRecorder
             | Self::MeetingVenue
             | Self::TalkSubject
+            | Self::TalkPlace
             | Self::TalkDay
             | Self::TalkReadOut
             | Self::CountTeller
@@ -119,6 +121,7 @@ impl TypedValue {
             | Self::TaskDue => ValueInput::Day,
             Self::ContractSum | Self::ContractRetention | Self::WorkOrderCost => ValueInput::Sum,
             Self::MatterPlace
+            | Self::TalkPlace
             | Self::NeedChannel
             | Self::TalkReadOut
             | Self::BillCharge

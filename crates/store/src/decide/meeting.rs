@@ -19,7 +19,7 @@ use uuid::Uuid;
 entity_table! {
     Meeting in "meeting", |row, one| {
         id: fixed,
-        place: fixed "place_id",
+        place: mutable "place_id",
         matters: mutable "matter_ids" as matter_ids,
         sort: {
             body: fixed as token_or_none = one.sort.deciding_body().map(StrEnum::as_str),

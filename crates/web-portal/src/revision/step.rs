@@ -139,7 +139,12 @@ async fn render_step(ctx: &RequestContext, id: StepId, form: FormState) -> Resul
 
     let kept = scene.kept.as_ref();
     let page = StepPage {
-        layout: layout.barring("undo", &scene.obstacle).leading_on("undo", build_edit_href(kept), "revision-edit"),
+        layout: match kept {
+            Some(kept) => {
+                layout.barring("undo", &scene.obstacle).leading_on("undo", build_edit_href(kept), "revision-edit")
+            }
+            None => layout.barring("undo", &scene.obstacle),
+        },
         form,
         id,
         when: kept.map(|kept| w.format_timestamp(&kept.step.at, &ctx.zone, &ctx.today)).unwrap_or_default(),
@@ -154,8 +159,8 @@ async fn render_step(ctx: &RequestContext, id: StepId, form: FormState) -> Resul
 }
 
 /// After its way back has closed, a step's values can still be corrected.
-fn build_edit_href(kept: Option<&KeptStep>) -> String {
-    let landing = kept.and_then(|kept| kept.summary.landing.split(['?', '#']).next()).unwrap_or_default();
+fn build_edit_href(kept: &KeptStep) -> String {
+    let landing = kept.summary.landing.split(['?', '#']).next().unwrap_or_default();
     web::parts::revision::build_corrections_href(landing)
 }
 

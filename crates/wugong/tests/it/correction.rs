@@ -80,7 +80,9 @@ fn wrong_steps_on_works_and_money_leave_the_states_of_a_run_without_them() {
             || undo(&levy, "结束筹集", Supervision),
         );
 
-        let before = read_states(town);
+        let count_gifts =
+            || town.visitor().get(&works.cash.path()).text().split_once("笔，都是自愿的").unwrap().0.chars().last();
+        let (before, gifts_before) = (read_states(town), count_gifts());
         let gift = crate::contribution::receipted(crate::contribution::paper(&works.clerk, &works.path, "cash"))
             .set("receipt", "77");
         let wrong = gift.set("amount", "5000").send().is(303);
@@ -88,6 +90,7 @@ fn wrong_steps_on_works_and_money_leave_the_states_of_a_run_without_them() {
         undo(wrong.location(), "不该确认", Township);
         works.township.get(&wrong.location().replace("/gifts/", "/history/gift/")).ok().click("No. 77").ok();
         assert_eq!(read_states(town), before);
+        assert_eq!(count_gifts(), gifts_before);
         crate::contribution::receipted(crate::contribution::paper(&works.clerk, &works.path, "cash"))
             .set("receipt", "77")
             .set("amount", "500")

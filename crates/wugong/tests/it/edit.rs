@@ -153,3 +153,17 @@ fn a_need_that_was_settled_on_the_spot_is_taken_back() {
         assert_eq!(town.verify().problems, []);
     });
 }
+
+#[test]
+fn a_talk_moves_to_the_right_hamlet() {
+    on_both(|town| {
+        let clerk = committee(town);
+        let talk = doorstep::held(&clerk);
+        let hamlet = town.hamlet_2;
+        let right = town.read(move |tx| tx.get(hamlet));
+
+        edit(&clerk, &talk, "所在塆组", &right.name).send().is(303);
+        town.visitor().get(&talk).ok().says(&right.name).hides("柳塆");
+        assert_eq!(town.verify().problems, []);
+    });
+}

@@ -563,3 +563,22 @@ fn the_two_committees_spend_only_within_the_countys_total_for_a_quarter() {
         assert_eq!(town.verify().problems, []);
     });
 }
+
+#[test]
+fn a_wrong_report_is_taken_back_once_its_bill_is_withdrawn() {
+    on_both(|town| {
+        let road = Road::begin(town, "discuss");
+        road.arrange(COUNCIL);
+        let job = take_task(&road.clerk, "/doorstep/");
+        road.report(&job, &[]);
+        road.public(MATTER).shows("status-completed");
+        road.clerk.get(&job.path).choose("revision-link-write").shows("obstacle-billed");
+
+        let bill = road.clerk.get(&job.path).open("/bills/{id}").form_ending("/withdraw");
+        bill.set("reason", "还没办完").send().is(303);
+        crate::correction::slip(&road.clerk, &job.path, "报告完成").send().is(303);
+
+        road.public(MATTER).omits("status-completed");
+        assert_eq!((road.count_open_promises(), town.verify().problems), (1, vec![]));
+    });
+}

@@ -43,6 +43,7 @@ doorstep-talk-yes = People agreed to it there
 doorstep-mandate = Agreed by
 doorstep-by-talk = Yard meeting
 doorstep-by-committees = Two committees
+doorstep-committees-rule = The two committees may decide doorstep jobs of up to { $money }, within the quarter’s total
 doorstep-list-committees = Only those of the two committees
 doorstep-back = Where this job comes from
 doorstep-split = Other doorstep jobs of the village with a similar name or at the same spot: { $n }. Together they cost { $money }, which is above { $cap }.

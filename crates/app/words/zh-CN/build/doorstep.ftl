@@ -43,6 +43,7 @@ doorstep-talk-yes = 大家在会上说好了
 doorstep-mandate = 依据
 doorstep-by-talk = 屋场会
 doorstep-by-committees = 两委议定
+doorstep-committees-rule = 不超过{ $money }的门口小事，两委可以在季度限额内议定
 doorstep-list-committees = 只看两委议定的
 doorstep-back = 事项由来
 doorstep-split = 村里还有{ $n }件门口小事，名字相近或者在同一个地方。合起来是{ $money }，超过了{ $cap }。

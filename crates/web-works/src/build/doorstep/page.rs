@@ -95,7 +95,11 @@ fn build_related_links(loaded: &HouseholdWorksData, w: &Locale, today: Day) -> V
     }));
     links.push(link(
         rule_href(&one.rule),
-        w.t1("thresholds-say-doorstep", "money", w.format_money(&one.cap)),
+        w.t1(
+            if one.talk.is_some() { "thresholds-say-doorstep" } else { "doorstep-committees-rule" },
+            "money",
+            w.format_money(&one.cap),
+        ),
         w.t("procedure-rule"),
     ));
     let at = find_village(&loaded.ancestors).or(loaded.ancestors.first());
