@@ -10,6 +10,8 @@ struct ScheduledChangeView {
     /// The prefix of the form's ids.
     at: String,
     summary: String,
+    /// The id and the sentence of each entry that can be changed alone.
+    entries: Vec<(String, String)>,
     form: FormState,
 }
 
@@ -23,33 +25,48 @@ struct ScheduledChanges<'a> {
     refusal: Option<&'a str>,
 }
 
+pub(crate) struct NamedPeriod {
+    pub name: String,
+    pub period: Period,
+    /// Set if it can be changed without the others of its day.
+    pub id: Option<String>,
+}
+
 /// Renders a form for each coming day of the named periods. `sent` is the page's form state, refused or not.
 pub(crate) fn render_scheduled_changes(
     layout: &PageLayout,
     (action, hidden): (&str, &[(&str, String)]),
-    periods: &[(String, Period)],
+    periods: &[NamedPeriod],
     sent: &FormState,
     today: Day,
 ) -> askama::Result<String> {
     let w = &layout.w;
     let describe = |day: Day| {
-        let parts: Vec<_> = periods
-            .iter()
-            .filter_map(|(name, (from, until))| {
-                let has_ended = *until == Some(day.plus_days(-1));
-                let key = if has_ended { "scheduled-ends" } else { "scheduled-begins" };
-                (has_ended || *from == day).then(|| w.t1(key, "name", name))
-            })
-            .collect();
-        let parts = w.join_list(&parts.iter().map(String::as_str).collect::<Vec<_>>());
+        let describe_change = |named: &NamedPeriod| {
+            let (from, until) = named.period;
+            let has_ended = until == Some(day.plus_days(-1));
+            let key = if has_ended { "scheduled-ends" } else { "scheduled-begins" };
+            (has_ended || from == day).then(|| (named.id.clone(), w.t1(key, "name", &named.name)))
+        };
+        let changes: Vec<_> = periods.iter().filter_map(describe_change).collect();
+
+        let sentences: std::collections::BTreeSet<_> = changes.iter().map(|(_, sentence)| sentence.as_str()).collect();
+        let parts = w.join_list(&Vec::from_iter(sentences));
+        let entries: Vec<_> = changes.into_iter().filter_map(|(id, sentence)| Some((id?, sentence))).collect();
 
         let at = day.to_string();
         let blank = FormState::default().with_value("form", sent.value("form")).with_value("new_day", at.as_str());
+        let blank = entries.iter().fold(blank, |form, (id, _)| form.with_value("entry", id));
         let form = if sent.has_value("scheduled", &at) { sent.clone() } else { blank };
-        ScheduledChangeView { summary: w.t2("scheduled-from", "day", w.format_full_day(&day), "what", parts), at, form }
+        ScheduledChangeView {
+            summary: w.t2("scheduled-from", "day", w.format_full_day(&day), "what", parts),
+            entries,
+            at,
+            form,
+        }
     };
 
-    let days = list_scheduled_days(periods.iter().map(|(_, period)| *period), today);
+    let days = list_scheduled_days(periods.iter().map(|named| named.period), today);
     let changes: Vec<_> = days.into_iter().map(describe).collect();
     let refusal = sent.error_for("new_day").filter(|_| changes.iter().all(|change| change.form.is_valid()));
     ScheduledChanges { layout, action, hidden, changes, refusal }.render()

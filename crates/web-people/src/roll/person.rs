@@ -3,6 +3,7 @@
 
 use super::approval::{ApprovedStep, require_phone_approval};
 use super::parse_coming_of_age_day;
+use crate::scheduled::NamedPeriod;
 use app::{Error, Locale, OrRefuse, Result};
 use askama::Template;
 use axum::extract::Path;
@@ -120,8 +121,7 @@ struct PersonPage {
     listed: bool,
     places: Vec<(String, String)>,
     done: Option<String>,
-    /// Each entry on the roll, by its name.
-    periods: Vec<(String, civic::people::scheduled::Period)>,
+    periods: Vec<NamedPeriod>,
     today: Day,
 }
 
@@ -182,7 +182,11 @@ fn build_person_page(ctx: &RequestContext, person: &PersonData, form: FormState,
         periods: memberships
             .iter()
             .zip(&person.memberships)
-            .map(|(row, held)| (row.name.clone(), (held.from, held.until)))
+            .map(|(row, held)| NamedPeriod {
+                name: w.t1("scheduled-entry", "name", &row.name),
+                period: (held.from, held.until),
+                id: None,
+            })
             .collect(),
         today: ctx.today,
         memberships,

@@ -1,4 +1,4 @@
-//! The page of a staff account: creating a password link, resetting its factors, signing its phones out, and closing it
+//! The page of a staff account: correcting its name, creating a password link, resetting its factors, signing its phones out, and closing it
 //! once all appointments have ended.
 
 use super::format_period;
@@ -127,7 +127,7 @@ fn build_account_page(
         was_reset: form.has_value("done", "reset"),
         has_village_post: staff.standings.iter().any(|(post, _)| can_grant_role(StaffRole::Township, post.role)),
         was_signed_out: form.has_value("done", "phone"),
-        form,
+        form: form.completed_from(&FormState::default().showing(&list_name_values(&staff.account))),
         id: staff.account.id.to_string(),
         closed: !staff.account.allows(AccountStep::Close),
         password_set: staff.account.password.is_some(),
@@ -137,6 +137,10 @@ fn build_account_page(
         link_days: PASSWORD_LINK_VALID_SECONDS / 86_400,
         qr: qr.map_err(|e| Error::Internal(e.to_string()))?,
     })
+}
+
+fn list_name_values(account: &Account) -> FormState {
+    FormState::default().with_value("name", account.name.clone().unwrap_or_default())
 }
 
 fn has_open_appointment(ctx: &RequestContext, staff: &StaffAccountData) -> bool {
@@ -171,6 +175,41 @@ pub(super) async fn issue_password_link(ctx: RequestContext, Path(id): Path<Stri
         .await?;
     let link = ctx.absolute_url_for(&format!("/staff-link/{token}"));
     Page(build_account_page(&ctx, &staff, FormState::empty(&ctx.app), Some(link))?).render_ok()
+}
+
+/// Nobody renames herself, because the checks on payees and complaints know her by her name.
+pub(super) async fn correct_staff_name(
+    ctx: RequestContext,
+    Path(id): Path<String>,
+    mut form: FormState,
+) -> Result<Response> {
+    let staff = load_authorised_staff(&ctx, &id, true).await?;
+    let id = staff.account.id;
+    if ctx.account()? == id || !staff.account.allows(AccountStep::Close) {
+        return Err(Error::Forbidden);
+    }
+    let Some(name) = form.parse_single_line_text("name", civic::people::resident::NAME_CHARS_MAX, &ctx.locale()) else {
+        return Page(build_account_page(&ctx, &staff, form, None)?).render_unprocessable();
+    };
+
+    let shown = form.read_shown();
+    let written = idempotent_write(&ctx, Some(staff.giver), &form, move |uow| {
+        let before = uow.get(id)?;
+        shown.check(&list_name_values(&before))?;
+        if before.name.as_ref() == Some(&name) {
+            return Err(Error::refused_at(&civic::revision::RevisionRefusal::Same, "name"));
+        }
+        uow.update(&Account { name: Some(name.clone()), ..before }, civic::record::AuditVerb::Correct)?;
+
+        // Which posts clash follows from their holders' names.
+        for post in standing::list_all_by_account(uow.tx, id)? {
+            uow.update(&post, civic::record::AuditVerb::Correct)?;
+        }
+        Ok(format!("/standings/account/{id}"))
+    })
+    .await;
+    let redisplay = async |form| Ok(Page(build_account_page(&ctx, &staff, form, None)?));
+    form.respond_or_redisplay_form(written, "name", &ctx, redisplay).await
 }
 
 /// Ends the account's credentials and sessions. Allowed for anyone who may create its password link.

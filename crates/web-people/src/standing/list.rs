@@ -116,7 +116,11 @@ fn render_scheduled_posts(
     let name_period = |held: &AppointmentWithHolder| {
         let (name, post) =
             (held.name.as_deref().unwrap_or_default(), staff_role_label(&layout.w, Some(held.standing.role)));
-        (layout.w.t2("scheduled-post", "name", name, "post", post), (held.standing.from, held.standing.until))
+        crate::scheduled::NamedPeriod {
+            name: layout.w.t2("scheduled-post", "name", name, "post", post),
+            period: (held.standing.from, held.standing.until),
+            id: Some(held.standing.id.to_string()),
+        }
     };
     let periods: Vec<_> =
         seat.held.iter().filter(|held| reschedule::may_reschedule(&held.standing, officer)).map(name_period).collect();

@@ -63,6 +63,8 @@ pub fn routes() -> Vec<Route> {
         ),
         Route::post("/standings/account/{account}/link", Action::GrantStanding, account::issue_password_link)
             .no_public_text(),
+        Route::post("/standings/account/{account}/name", Action::GrantStanding, account::correct_staff_name)
+            .no_public_text(),
         Route::post("/standings/account/{account}/reset", Action::GrantStanding, account::reset_staff_factors)
             .no_public_text(),
         Route::post("/standings/account/{account}/own-phone", Action::GrantStanding, account::sign_out_staff_phones)

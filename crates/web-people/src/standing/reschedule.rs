@@ -21,28 +21,41 @@ pub(super) fn may_reschedule(post: &Appointment, (account, giver): (AccountId, S
     can_grant_role(giver, post.role) && post.account != account
 }
 
-/// Returns the roles of the posts that it changed.
+#[derive(Default)]
+struct RescheduledPosts {
+    is_any: bool,
+    /// The names of the committee's members among them.
+    members: Vec<String>,
+    /// Whether a member's change stays on its day, because it was not ticked.
+    leaves_member: bool,
+}
+
 fn reschedule_posts(
     uow: &mut UnitOfWork<'_, '_>,
     place: &Place,
-    change: Rescheduling,
+    (change, form): (Rescheduling, &FormState),
     officer: (AccountId, StaffRole),
-) -> Result<Vec<StaffRole>> {
-    let (mut roles, mut moved) = (Vec::new(), Vec::new());
+) -> Result<RescheduledPosts> {
+    let (mut done, mut moved) = (RescheduledPosts::default(), Vec::new());
 
     for held in standing::list_with_holders(uow.tx, place.id, uow.today, LISTED_APPOINTMENTS_MAX)? {
         let post = held.standing;
-        if !may_reschedule(&post, officer) {
+        let (outcome, is_member) = (change.apply((post.from, post.until)), post.role == StaffRole::Committee);
+        if outcome == Ok(RescheduledPeriod::Untouched) {
             continue;
         }
-        match change.apply((post.from, post.until)).refuse()? {
-            RescheduledPeriod::Untouched => continue,
-            RescheduledPeriod::Dropped => uow.strike(&post)?,
-            RescheduledPeriod::Moved((from, until)) => {
-                moved.push((uow.update(&Appointment { from, until, ..post.clone() }, AuditVerb::Correct)?, held.name));
-            }
+        if !may_reschedule(&post, officer) || !form.has_value("entry", &post.id.to_string()) {
+            done.leaves_member |= is_member;
+            continue;
         }
-        roles.push(post.role);
+
+        done.is_any = true;
+        done.members.extend(held.name.clone().filter(|_| is_member));
+        if let RescheduledPeriod::Moved((from, until)) = outcome.refuse()? {
+            moved.push((uow.update(&Appointment { from, until, ..post }, AuditVerb::Correct)?, held.name));
+        } else {
+            uow.strike(&post)?;
+        }
     }
 
     // Posts can clash only once all of them have moved.
@@ -52,7 +65,7 @@ fn reschedule_posts(
         validate_new_appointment(post, &name.unwrap_or_default(), place.kind.level(), officer.1, &others).refuse()?;
     }
 
-    Ok(roles)
+    Ok(done)
 }
 
 fn reschedule_hand_over(uow: &mut UnitOfWork<'_, '_>, village: &Place, change: Rescheduling) -> Result<()> {
@@ -75,19 +88,23 @@ fn reschedule_hand_over(uow: &mut UnitOfWork<'_, '_>, village: &Place, change: R
 pub(super) async fn reschedule_appointments(ctx: RequestContext, mut form: FormState) -> Result<Response> {
     ctx.authorise_at_any_place()?;
     let seat = load_authorised_place(&ctx, form.value("at")).await?;
+    if form.all_values("entry").next().is_none() {
+        form.add_error("entry", ctx.locale().t("field-choose"));
+    }
     let Some(change) = read_rescheduling(&ctx, &mut form)? else {
         return rerender_with_errors(&ctx, &seat, FORM_ID_PREFIX, form);
     };
 
-    let (place, officer) = (seat.own.clone(), (ctx.account()?, seat.giver));
+    let (place, officer, sent) = (seat.own.clone(), (ctx.account()?, seat.giver), form.clone());
     let written = idempotent_write(&ctx, Some(seat.giver), &form, move |uow| {
-        let roles = reschedule_posts(uow, &place, change, officer)?;
-        if roles.is_empty() {
+        let done = reschedule_posts(uow, &place, (change, &sent), officer)?;
+        if !done.is_any {
             return Err(ReschedulingRefusal::Gone).refuse();
         }
 
-        if roles.contains(&StaffRole::Committee) {
-            seats::reschedule_seats(uow, place.id, change)?;
+        let is_whole_committee = !done.members.is_empty() && !done.leaves_member;
+        seats::reschedule_seats(uow, place.id, change, (!is_whole_committee).then_some(&done.members))?;
+        if is_whole_committee {
             reschedule_hand_over(uow, &place, change)?;
         }
         Ok(format!("/standings?at={}&done=1", place.code))

@@ -42,13 +42,21 @@ pub(super) fn end_seats_without_post(
     Ok(())
 }
 
-/// Moves the end of the seats that were to end with the posts.
-pub(super) fn reschedule_seats(uow: &mut UnitOfWork<'_, '_>, village: PlaceId, change: Rescheduling) -> Result<()> {
+/// Moves the end of the seats that were to end with the posts: all, or only those of the `holders`.
+pub(super) fn reschedule_seats(
+    uow: &mut UnitOfWork<'_, '_>,
+    village: PlaceId,
+    change: Rescheduling,
+    holders: Option<&[String]>,
+) -> Result<()> {
     let seats_max = u32::try_from(REPRESENTATIVES_MAX).unwrap_or(u32::MAX);
 
     for named in membership::list_by_kind(uow.tx, village, MembershipKind::Representative, seats_max)? {
+        let is_held_by = |name: &String| named.name.as_deref().is_some_and(|holder| looks_same(holder, name));
+        let is_chosen = holders.is_none_or(|names| names.iter().any(is_held_by));
+
         let seat = named.membership;
-        if seat.basis == MembershipBasis::Office && seat.until == Some(change.day.plus_days(-1)) {
+        if is_chosen && seat.basis == MembershipBasis::Office && seat.until == Some(change.day.plus_days(-1)) {
             let until = change.new_day.map(|day| day.plus_days(-1).max(seat.from));
             uow.update(&Membership { until, ..seat }, AuditVerb::Correct)?;
         }

@@ -1359,6 +1359,7 @@ const TABLE: &[Row] = &[
     private(post("/standings/{standing}/end", Who::Here(&[StaffRole::Township, StaffRole::County]))),
     private(get("/standings/account/{account}", Who::Here(&[StaffRole::Township, StaffRole::County]))),
     private(post("/standings/account/{account}/link", Who::Here(&[StaffRole::Township, StaffRole::County]))),
+    private(post("/standings/account/{account}/name", Who::Here(&[StaffRole::Township, StaffRole::County]))),
     private(post("/standings/account/{account}/reset", Who::Here(&[StaffRole::Township, StaffRole::County]))),
     private(post("/standings/account/{account}/own-phone", Who::Here(&[StaffRole::Township, StaffRole::County]))),
     private(post("/standings/account/{account}/close", Who::Here(&[StaffRole::Township, StaffRole::County]))),

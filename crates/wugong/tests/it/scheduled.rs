@@ -41,6 +41,22 @@ fn an_election_that_was_typed_a_year_late_is_moved_or_cancelled() {
 }
 
 #[test]
+fn an_unticked_post_keeps_its_day_and_a_misspelt_name_is_corrected() {
+    on_both(|town| {
+        town.staff_account(Committee, town.village);
+        let form = elect(town, "2026-06-01");
+        let newcomer = form.values("entry")[0].to_owned();
+        form.untick("entry", &newcomer).press("step", "cancel").is(303);
+        assert_eq!(open_posts(town).form("/standings/scheduled").values("entry"), [newcomer]);
+
+        let name = open_posts(town).click("孙梅").ok().form_ending("/name");
+        name.set("name", "孙美").send().is(303);
+        open_posts(town).says("孙美").hides("孙梅");
+        assert_eq!(town.verify().problems, []);
+    });
+}
+
+#[test]
 fn a_move_in_2072_is_moved_or_cancelled() {
     on_both(|town| {
         let home = town.household(town.hamlet, "1号");
