@@ -219,6 +219,7 @@ struct HomePage {
     bare: bool,
     own_need: Option<PendingTaskView>,
     upcoming: AgendaDayView,
+    results: Vec<PendingTaskView>,
     tasks: Agenda,
     late_count: usize,
     finished_count: i64,
@@ -274,13 +275,11 @@ async fn render_place(ctx: &RequestContext, ancestors: Vec<Place>) -> Result<Res
     let own_page = format!("/p/{}", own.code);
     let layout = PageLayout::for_place(ctx, &loaded.ancestors);
     let day = ctx.today;
-
-    let mut upcoming = take_upcoming(&mut tasks, &loaded.news, ctx);
-    upcoming.lines.extend(loaded.results.iter().map(|(id, title)| PendingTaskView {
+    let link_result = |(id, title): &(_, String)| PendingTaskView {
         href: format!("/polls/{id}"),
-        title: w.t1("poll-told-about", "title", title),
+        title: title.clone(),
         ..PendingTaskView::default()
-    }));
+    };
 
     Page(HomePage {
         brands: loaded.brands,
@@ -302,7 +301,8 @@ async fn render_place(ctx: &RequestContext, ancestors: Vec<Place>) -> Result<Res
         weekday: w.weekday(&day),
         near,
         bare: near && counts.count_matching(ProgressFilter::Anywhere) == 0,
-        upcoming,
+        upcoming: take_upcoming(&mut tasks, &loaded.news, ctx),
+        results: loaded.results.iter().map(link_result).collect(),
         finished_count: counts.count_matching(ProgressFilter::Finished),
         late_count: tasks.owed.iter().filter(|task| task.late).count(),
         tasks,

@@ -280,3 +280,15 @@ fn the_file_of_ballots_says_when_the_money_is_enough_for_all() {
         assert_eq!(recount(town, &poll).0, 0);
     });
 }
+
+#[test]
+fn a_result_stands_on_the_residents_home_for_three_weeks() {
+    on_both(|town| {
+        counted(town, &committee(town), &town.public_matter(town.village, "先办哪件"));
+        let resident = town.villager(town.hamlet, town.household(town.hamlet, "1号"), "柳建平");
+
+        town.resident(resident).get("/").ok().says("去年剩的钱先办哪件");
+        town.wait_minutes(21 * 24 * 60);
+        town.resident(resident).get("/").ok().hides("去年剩的钱先办哪件");
+    });
+}
