@@ -53,7 +53,7 @@ const OF_FACTORS: [&str; 7] = [
 ];
 
 /// Forms of a button and no text, which come up only after steps; why nothing here takes them.
-const LATER: [(&str, &str); 80] = [
+const LATER: [(&str, &str); 78] = [
     ("/steps/{id}", "until the next entry of its thing: sent in the stories of steps"),
     ("/roll/household/{household}/end", "once a household is empty: sent in the stories of the roll"),
     ("/projects/{id}/gifts/new", "until the final account is posted: sent in the stories of contributions"),
@@ -75,11 +75,9 @@ const LATER: [(&str, &str); 80] = [
     ("/bills/{id}/bank", "only after a restore; nothing is typed"),
     ("/departures", "only while a departure waits; nothing is typed"),
     ("/mine/departure", "only while a departure waits; nothing is typed"),
-    ("/roll/person/{resident}/scheduled", "only while a day is still to come: scheduled.rs"),
-    ("/standings/scheduled", "as above"),
+    ("/standings/scheduled", "only while a day is still to come: scheduled.rs"),
     ("/promises/{id}/doubt", "for a neighbour of finished work; nothing is typed"),
     ("/promises/{id}/check", "while a neighbour's no stands; nothing is typed"),
-    ("/doubts/{code}/lift", "as above"),
     ("/roll/person/{resident}/stay", "only while a departure waits; nothing is typed"),
     ("/surveys/{id}/dispute", "only for a household that staff entered; nothing is typed"),
     ("/surveys/{id}/retype", "only with more answers than households; nothing is typed"),
@@ -434,6 +432,10 @@ fn further_on(town: &Town, ways: &[Way]) -> Vec<Page> {
     pages.push(who("/standings").get("/standings?at=429990101201").ok());
     pages.push(who("/rules/{pack}/end").get(&way("/referrals/{id}").path).ok());
     pages.push(who("/rules/{pack}/end").get("/rules/demo-county").ok());
+
+    let photographed = way("/promises/{id}/photo").path.replace("/photo", "");
+    let clerk = town.staff(StaffRole::Committee, town.village);
+    pages.push((*crate::revision::correction(&clerk, &photographed, "第1张照片").page).clone());
 
     // Ending a discussion closes its matter, so it gets one of its own.
     let idle = town.public_matter(town.hamlet, "塘边修不修凉亭");

@@ -17,10 +17,13 @@ const UNCHECKED: &[(&str, &str)] = &[
     ("/mine/quiet", HER_OWN),
     ("/polls/{id}/ballot", HER_OWN),
     ("/projects/{id}/gifts/new", "it adds a gift, and only suggests the account of the last one"),
+    ("/roll/person/{resident}/scheduled", NAMES_ITS_DAY),
     ("/rosters/{id}/slots", "it adds turns, and only suggests the work of the last one"),
+    ("/standings/scheduled", NAMES_ITS_DAY),
     ("/surveys/{id}/score", HER_OWN),
     ("/work/digest", HER_OWN),
 ];
+const NAMES_ITS_DAY: &str = "it names the day that it showed, and is refused once nothing changes on that day";
 const HER_OWN: &str = "only one person can change these values";
 
 pub fn play(run: &mut Run, _: u64) {

@@ -31,7 +31,9 @@ fn list_readers(run: &mut Run, place: PlaceId, seed: u64) -> Vec<Actor> {
 }
 
 fn has_form_or_reason(page: &Page, thing: &str) -> bool {
-    let leads_to_form = |href: &str| href.contains(thing) && name_route("POST", href) != "an unknown route";
+    // A final account stands on a page of its project, and has an id of its own.
+    let is_own = |href: &str| href.contains(thing) || href.starts_with("/final-accounts/");
+    let leads_to_form = |href: &str| is_own(href) && name_route("POST", href) != "an unknown route";
 
     page.path.starts_with("/sign-in")
         || list_offers(page).iter().any(|offer| offer.form.action.contains(thing))

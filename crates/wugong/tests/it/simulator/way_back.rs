@@ -150,6 +150,12 @@ pub fn send_and_take_back(run: &mut Run, seed: u64) -> Option<()> {
     }
     run.log.way_back = Some(WayBackOutcome::TakenBack);
 
+    // Only the answer goes. The need stays, as every resident's words do.
+    if route == "/needs/spot" {
+        assert_eq!(run.town.verify().problems, []);
+        return Some(());
+    }
+
     // A resident without a phone is told again on paper, which is a new duty.
     let is_told_again = !run
         .query::<(String,)>("SELECT kind FROM notification WHERE county_id = $1 AND kind = 'taken_back'")
