@@ -216,10 +216,14 @@ fn build_balance_table(w: &Locale, read: &MonthData, columns: &[FundColumn]) -> 
 /// Builds the rows of the month's income: one for each category that is shown as a sum, then the other movements.
 fn build_income_rows(w: &Locale, today: Day, read: &MonthData, journal: &str) -> Vec<MovementRowView> {
     let summed = INCOME_CATEGORIES_SHOWN_AS_SUM.into_iter().filter_map(|item| {
-        let count: i64 = read.sums.0.iter().filter(|sum| sum.item == item).map(|sum| sum.count).sum();
-        let has_refunds = read.sums.0.iter().any(|sum| {
-            sum.item == item && matches!(sum.cause, MovementCauseKind::GiftReturned | MovementCauseKind::RestReturned)
-        });
+        let own: Vec<_> = read.sums.0.iter().filter(|sum| sum.item == item).collect();
+        let is_refund = |cause| matches!(cause, MovementCauseKind::GiftReturned | MovementCauseKind::RestReturned);
+        let has_refunds = own.iter().any(|sum| is_refund(sum.cause));
+
+        // A reversal takes its entry out of the count.
+        let sign =
+            |sum: &civic::cash::sums::MovementGroupSum| if sum.to.is_none() && !is_refund(sum.cause) { -1 } else { 1 };
+        let count = own.iter().map(|sum| sign(sum) * sum.count).sum::<i64>().max(0);
         let has_difference = read.sums.0.iter().any(|sum| sum.item == item && sum.cause == MovementCauseKind::Agency);
         let key = match item {
             _ if has_difference => "agency-with-difference",
@@ -227,7 +231,7 @@ fn build_income_rows(w: &Locale, today: Day, read: &MonthData, journal: &str) ->
             CashCategory::Gift => "cash-gifts-n",
             _ => "cash-levy-n",
         };
-        (count > 0).then(|| MovementRowView {
+        (!own.is_empty()).then(|| MovementRowView {
             href: Some(journal.to_owned()),
             title: w.enum_label(item),
             amount: w.format_money(&read.sums.category_total(item)),
