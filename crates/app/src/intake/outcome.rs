@@ -98,7 +98,8 @@ fn reopen_needs(uow: &mut UnitOfWork<'_, '_>, app: &App, id: civic::id::MatterId
     Ok(uow.derive_stages()?)
 }
 
-/// Answers the needs that still wait when their work has ended, so that their raisers hear of it. They wait again if that end is taken back.
+/// Answers the needs that still wait when their work has ended, so that their raisers hear of it.
+/// They wait again if that end is taken back.
 ///
 /// A danger, a need that another office holds and one that names the writer keep their task.
 pub fn let_needs_follow_works(uow: &mut UnitOfWork<'_, '_>, app: &App) -> Result<()> {

@@ -1,5 +1,5 @@
-//! The page of a staff account: correcting its name, creating a password link, resetting its factors, signing its phones out, and closing it
-//! once all appointments have ended.
+//! The page of a staff account: correcting its name, creating a password link, resetting its factors,
+//! signing its phones out, and closing it once all appointments have ended.
 
 use super::format_period;
 use app::{Error, Result};

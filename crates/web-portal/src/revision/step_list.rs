@@ -81,12 +81,18 @@ fn find_title(summary: &StepSummary) -> &str {
     titles.find(|title| !title.is_empty()).unwrap_or_default()
 }
 
-/// A private need has no title, so its first words tell its step apart. Each comes with its need and that need's places.
+struct QuotedNeed {
+    id: NeedId,
+    path: Vec<PlaceId>,
+    words: String,
+}
+
+/// A private need has no title, so its first words tell its step apart.
 fn quote_private_needs(
     tx: &mut Tx<'_>,
     steps: &[KeptStep],
     ctx: &RequestContext,
-) -> Result<BTreeMap<StepId, (NeedId, Vec<PlaceId>, String)>> {
+) -> Result<BTreeMap<StepId, QuotedNeed>> {
     let mut excerpts = BTreeMap::new();
 
     for kept in steps.iter().filter(|kept| find_title(&kept.summary).is_empty()) {
@@ -97,7 +103,7 @@ fn quote_private_needs(
 
         let words =
             need.text_excerpt().filter(|_| !need.is_confidential() && ctx.is_allowed(Action::HandleNeeds, &path));
-        excerpts.extend(words.map(|words| (kept.step.id, (id, path, words))));
+        excerpts.extend(words.map(|words| (kept.step.id, QuotedNeed { id, path, words })));
     }
     Ok(excerpts)
 }
@@ -173,13 +179,13 @@ pub(super) async fn render_steps(ctx: &RequestContext, asked: &FormState, ways: 
     steps.dedup_by_key(|kept| kept.step.id);
     let has_more = truncate_to_page(&mut steps, STEPS_PER_PAGE);
 
-    for (need, path, _) in excerpts.values() {
-        ctx.log_staff_access_to_names(Action::HandleNeeds, path, [need.uuid()]);
+    for need in excerpts.values() {
+        ctx.log_staff_access_to_names(Action::HandleNeeds, &need.path, [need.id.uuid()]);
     }
     let link = |kept: &KeptStep| {
         build_step_link(
             kept,
-            excerpts.get(&kept.step.id).map_or_else(|| find_title(&kept.summary), |(.., words)| words),
+            excerpts.get(&kept.step.id).map_or_else(|| find_title(&kept.summary), |need| &need.words),
             ctx,
         )
     };

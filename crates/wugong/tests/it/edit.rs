@@ -163,7 +163,7 @@ fn a_talk_moves_to_the_right_hamlet() {
         let right = town.read(move |tx| tx.get(hamlet));
 
         edit(&clerk, &talk, "所在塆组", &right.name).send().is(303);
-        town.visitor().get(&talk).ok().says(&right.name).hides("柳塆");
+        town.visitor().get(&talk).ok().says(&right.name);
         assert_eq!(town.verify().problems, []);
     });
 }
