@@ -61,12 +61,11 @@ struct Grounds {
 impl Grounds {
     /// Once the residents were asked, their word counts.
     fn is_open_to_committees(&self) -> bool {
-        matches!(self.mandate, Mandate::None) && !self.has_voted && !self.has_met
+        matches!(self.mandate, Mandate::None) && !self.has_met
     }
 }
 
-fn find_agreeing_talk(tx: &mut Tx<'_>, matter: MatterId, today: Day) -> Result<Option<Meeting>> {
-    let mut meetings = list_meetings_that_heard(tx, matter)?;
+fn find_agreeing_talk(tx: &mut Tx<'_>, mut meetings: Vec<Meeting>, today: Day) -> Result<Option<Meeting>> {
     meetings.sort_by_key(|one| (one.held_on, one.id));
 
     for one in meetings.iter().rev().filter(|one| one.agreed) {
@@ -85,7 +84,9 @@ fn load_grounds(tx: &mut Tx<'_>, matter: &Matter, today: Day) -> Result<Grounds>
 
     // After a vote, even one that failed or was overturned, a talk decides nothing.
     let has_voted = find_parts(tx, matter.id)?.motions;
-    let talk = if has_voted { None } else { find_agreeing_talk(tx, matter.id, today)? };
+    let meetings = if has_voted { Vec::new() } else { list_meetings_that_heard(tx, matter.id)? };
+    let has_met = has_voted || !meetings.is_empty();
+    let talk = find_agreeing_talk(tx, meetings, today)?;
 
     let mandate = match (&resolution, &talk) {
         (Some(one), _) => Mandate::Resolution {
@@ -98,7 +99,6 @@ fn load_grounds(tx: &mut Tx<'_>, matter: &Matter, today: Day) -> Result<Grounds>
     let notes = talk.as_ref().map(|one| doorstep::list_agreed_notes(tx, one.id)).transpose()?.unwrap_or_default();
     let has_open_yes = progress.promises.iter().any(|promise| promise.is_open_yes(matter, &progress.needs));
 
-    let has_met = !list_meetings_that_heard(tx, matter.id)?.is_empty();
     Ok(Grounds { mandate, talk, notes, has_voted, has_met, resolution, jobs: progress.jobs, steps, has_open_yes })
 }
 
