@@ -219,7 +219,6 @@ struct HomePage {
     bare: bool,
     own_need: Option<PendingTaskView>,
     upcoming: AgendaDayView,
-    results: Vec<PendingTaskView>,
     tasks: Agenda,
     late_count: usize,
     finished_count: i64,
@@ -277,9 +276,11 @@ async fn render_place(ctx: &RequestContext, ancestors: Vec<Place>) -> Result<Res
     let day = ctx.today;
     let link_result = |(id, title): &(_, String)| PendingTaskView {
         href: format!("/polls/{id}"),
-        title: title.clone(),
+        title: w.t1("poll-told-about", "title", title),
         ..PendingTaskView::default()
     };
+    // A block of its own would make the page longer than two screens.
+    tasks.open.splice(..0, loaded.results.iter().map(link_result));
 
     Page(HomePage {
         brands: loaded.brands,
@@ -302,7 +303,6 @@ async fn render_place(ctx: &RequestContext, ancestors: Vec<Place>) -> Result<Res
         near,
         bare: near && counts.count_matching(ProgressFilter::Anywhere) == 0,
         upcoming: take_upcoming(&mut tasks, &loaded.news, ctx),
-        results: loaded.results.iter().map(link_result).collect(),
         finished_count: counts.count_matching(ProgressFilter::Finished),
         late_count: tasks.owed.iter().filter(|task| task.late).count(),
         tasks,

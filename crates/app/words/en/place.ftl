@@ -163,7 +163,5 @@ refusal-succession-not-now = It is not your turn to sign this list.
 succession-running = A merger must wait for these
 succession-running-hamlet = in a hamlet, so only a change between village and community waits
 place-own-stamp = Yours
-place-results = Results of recent votes
-place-result-stamp = Result
 place-own-answer = Answer: { $answer }
 refusal-succession-needs-office = Households live here, and a merger cannot be undone. So the township does it, on this page.

@@ -144,7 +144,5 @@ refusal-succession-not-now = 这份清单现在不该由您签字。
 succession-running = 合并前须结束的事项
 succession-running-hamlet = 塆组的事，只在村改社区时要等
 place-own-stamp = 您的
-place-results = 最近投票的结果
-place-result-stamp = 结果
 place-own-answer = 答复：{ $answer }
 refusal-succession-needs-office = 这里还有住户，且合并后无法恢复，须由乡镇干部在本页办理。
